@@ -57,9 +57,10 @@ export class InPlaceState {
   }
 }
 
-export interface InPlaceOptions extends Pick<StepContext, 'knownValue' | 'labels' | 'maxLabels'> {
+export interface InPlaceOptions extends Pick<StepContext, 'labels' | 'maxLabels'> {
   readonly names: Names;
   readonly modelValue: (name: string) => TlaValue | undefined;
+  readonly knownValue: LoggedValues['known'];
   readonly maxSmallSize: number;
 }
 
@@ -95,7 +96,10 @@ export class InPlaceEngine {
       stringOrder: stringOrder(lowered.texts),
       shapes: new Map(),
     };
-    this.#logged = new LoggedValues(options.modelValue as (name: string) => symbol | undefined);
+    this.#logged = new LoggedValues(
+      options.modelValue as (name: string) => symbol | undefined,
+      options.knownValue,
+    );
   }
 
   decode({ heap, words }: EncodedState): InPlaceState | undefined {
@@ -109,7 +113,7 @@ export class InPlaceEngine {
   /** The state after some events. Undefined if the ordinary engine must take them. */
   run(from: InPlaceState, events: readonly JsonEvent[], checks: InPlaceChecks): InPlaceState | undefined {
     const { variables, texts } = this.#lowered;
-    const { names, knownValue, labels, maxLabels } = this.#options;
+    const { names, labels, maxLabels } = this.#options;
     if (this.#scratch === undefined || this.#scratch.bytes > maxScratchBytes)
       this.#scratch = new InternTable(texts);
     const outer = enterTable(this.#scratch);
@@ -122,7 +126,6 @@ export class InPlaceEngine {
         program,
         logged: this.#logged,
         variables,
-        knownValue,
         labels,
         maxLabels,
         invariantsHold,

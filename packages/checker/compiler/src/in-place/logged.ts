@@ -1,6 +1,7 @@
 // Compares values with the JSON of a valid pattern. Any doubtful case gives up, so both answers are certain.
 import type { Json } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
+import type { Known } from '../plan/query/operators.js';
 import { type Condition, lookUp } from './loops/indexes.js';
 import { giveUp } from './values/budget.js';
 import { keyOf, listText } from './values/canonical.js';
@@ -24,16 +25,29 @@ import {
 export type JsonObject = { readonly [name: string]: Json };
 
 const maxFieldLists = 32;
+const maxKnownValues = 500;
+const maxKnownLength = 200;
 
 export class LoggedValues {
   /** A `{}` matches more than empty values, which the ordinary engine must report. It is left the first one. */
   allowsEmptyObject = false;
   readonly #modelValue: (name: string) => symbol | undefined;
+  readonly #knownValue: (json: Json) => Known;
+  readonly #known = new Map<string, Known>();
   /** By some field names: the conditions of an index on those fields. */
   readonly #indexes = new Map<string, readonly Condition[]>();
 
-  constructor(modelValue: (name: string) => symbol | undefined) {
+  constructor(modelValue: (name: string) => symbol | undefined, knownValue: (json: Json) => Known) {
     this.#modelValue = modelValue;
+    this.#knownValue = knownValue;
+  }
+
+  /** The candidates for a logged value, as the ordinary engine gets them. */
+  known(json: Json): Known {
+    const text = typeof json === 'object' ? JSON.stringify(json) : undefined;
+    if (text === undefined || text.length > maxKnownLength) return this.#knownValue(json);
+    if (this.#known.size === maxKnownValues) this.#known.clear();
+    return getOrCompute(this.#known, text, () => this.#knownValue(json));
   }
 
   /** @param isWhole whether an object must list every argument */

@@ -23,7 +23,6 @@ export interface StepContext {
   readonly program: Program;
   readonly logged: LoggedValues;
   readonly variables: readonly string[];
-  readonly knownValue: (json: Json) => Known;
   /** Receives the labels of the first steps, from which explanations take the values of omitted parameters. */
   readonly labels: Label[];
   readonly maxLabels: number;
@@ -83,7 +82,7 @@ class EventStep implements Step {
     const name = this.#context.variables[index] as string;
     const json =
       field === 'parameter' ? this.parameters[index] : Object.hasOwn(state, name) ? state[name] : undefined;
-    return json === undefined ? undefined : this.#context.knownValue(json);
+    return json === undefined ? undefined : this.logged.known(json);
   }
 
   /** As in the ordinary engine, the constraints see every successor, and the invariants all those with the event's label. */

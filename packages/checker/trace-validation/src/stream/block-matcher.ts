@@ -1,12 +1,5 @@
 import { InPlaceState } from '@synod/compiler/internal';
-import {
-  getOrCreate,
-  isStressTest,
-  memoize,
-  once,
-  renewalOf,
-  type SavedState,
-} from '@synod/state-space/core/internal';
+import { getOrCreate, memoize, once, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { partialOrderOf } from '../order.js';
@@ -80,6 +73,8 @@ export type BlockFailure = 'rejected' | 'undecided';
 
 /** This many states are likely to include one twice, if a run has few enough states for an epoch. */
 const maxSampledStates = 300;
+/** A state that recurs after fewer events may only mean that the system was idle. */
+const minCycle = 2000;
 
 /** Matches a run block by block, and evaluates its invariants and properties in the same pass. */
 export class BlockMatcher {
@@ -203,11 +198,11 @@ export class BlockMatcher {
     const next = inPlace.advance(state, events, checks, () => this.#renewed(from).space);
     if (next === undefined) return undefined;
     const key =
-      this.#sampled.size < maxSampledStates && !isStressTest && !this.#hasRecurred
+      this.#sampled.size < maxSampledStates && !this.#hasRecurred
         ? (next.state as InPlaceState).key
         : undefined;
     if (key !== undefined)
-      this.#hasRecurred = getOrCreate(this.#sampled, key, () => from.position) !== from.position;
+      this.#hasRecurred = getOrCreate(this.#sampled, key, () => from.position) < from.position - minCycle;
     this.cost = 0;
     this.rejected = undefined;
     // A restriction that has not ended has the one possible state, and these events have excluded nothing.

@@ -11,7 +11,7 @@ import { each } from '../loops/scans.js';
 import { has } from '../values/compare.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { setOf } from '../values/sets.js';
-import { asSet, List, type Operand, type Value } from '../values/values.js';
+import { asSet, isSet, List, type Operand, type SetValue, type Value } from '../values/values.js';
 import { extended, type Scope, type Translator, withElement } from './formulas.js';
 import { asTest, asValue, not } from './logic.js';
 import {
@@ -44,18 +44,27 @@ const known = (step: Step, field: 'parameter' | 'after', index: number): Known =
 const any = (a: boolean, b: boolean): boolean => a || b;
 const invoke = (rest: (...values: Operand[]) => boolean, ...values: Operand[]): boolean => rest(...values);
 
-/** The common case of `restrict`. Undefined unless the parameter is logged as a scalar. */
-function scalarParameter({ parameters, logged }: Step, index: number, set: Operand): List | undefined {
+/** The common cases of `restrict`: a parameter is logged as a scalar, or as a record from a set that is enumerated. */
+function byParameter({ parameters, logged }: Step, index: number, set: Operand): Operand | undefined {
   const json = parameters[index];
-  return json === undefined || typeof json === 'object' ? undefined : new List(logged.members(set, json));
+  if (typeof json !== 'object') return json === undefined ? undefined : new List(logged.members(set, json));
+  const isRecord = !Array.isArray(json) && Object.keys(json ?? {})[0]?.[0] !== '#';
+  return isRecord && isSet(set) ? set : undefined;
 }
+
+/** A value with n names of model values has 2^n candidates, and such values recur. */
+const lastRestrictions = new WeakMap<object, readonly [set: Operand, members: SetValue]>();
 
 /** Like the ordinary engine, it tries every element for a value that may be logged in part, unless they are too many. */
 function restrict(set: Operand, ...sources: readonly Known[]): Operand {
   const exact = sources.find((source) => source?.partial === false);
   const source = exact ?? (asSet(set).size > maxEnumeratedSize ? sources.find(Boolean) : undefined);
-  const members = source?.values.map(fromTla).filter((value) => has(set, value)) ?? [];
-  return exact !== undefined || members.length > 0 ? setOf(members) : set;
+  if (source === undefined) return set;
+  const last = lastRestrictions.get(source);
+  const members =
+    last?.[0] === set ? last[1] : setOf(source.values.map(fromTla).filter((value) => has(set, value)));
+  if (source.values.length > 2) lastRestrictions.set(source, [set, members]);
+  return exact !== undefined || members.size > 0 ? members : set;
 }
 
 function knownAt(whole: Known, argument: () => Value, mayBeAbsent: boolean): Known {
@@ -180,5 +189,5 @@ function rangeOf(range: Formula, of: (f: Formula) => Term, step: Term): Term {
   if (first === undefined) return set;
   const general = call(restrict, share(set), ...sources);
   const isParameter = first.op === known && first.args[1]?.datum === 'parameter';
-  return isParameter ? call('??', call(scalarParameter, step, first.args[2] as Term, set), general) : general;
+  return isParameter ? call('??', call(byParameter, step, first.args[2] as Term, set), general) : general;
 }

@@ -11,7 +11,7 @@ import { certain, isIn } from '../values/compare.js';
 import { fromTla } from '../values/convert.js';
 import { functionOn, update } from '../values/functions.js';
 import { functions, hasForm, product } from '../values/lazy-sets.js';
-import { filter, setOf } from '../values/sets.js';
+import { filter, setOf, unionOfAll, unionOfEach } from '../values/sets.js';
 import { apply } from '../values/tables.js';
 import { enumerated, Fields, type Shape, tuple, universe, type Value } from '../values/values.js';
 import { chooseTerm, existsTerm, functionTerm } from './idioms.js';
@@ -96,7 +96,9 @@ export class Translator {
       case 'let':
         return this.term(f.body, this.withDefinitions(f.definitions, scope));
       case 'builtin':
-        return operatorTerm(f.name, f.arguments.map(of));
+        return f.name === 'UNION'
+          ? this.#union(f.arguments[0] as Formula, scope)
+          : operatorTerm(f.name, f.arguments.map(of));
       case 'and':
       case 'or':
         return (f.op === 'and' ? and : or)(...f.items.map(of));
@@ -165,6 +167,25 @@ export class Translator {
       default:
         return fail(f.op);
     }
+  }
+
+  /** As in the ordinary engine, the sets in `UNION {A, B}` and `UNION {e : x \in S}` may stay lazy. */
+  #union(sets: Formula, scope: Scope): Term {
+    if (sets.op === 'set')
+      return call(
+        unionOfAll,
+        term(
+          'array',
+          sets.elements.map((set) => this.term(set, scope)),
+        ),
+      );
+    if (sets.op !== 'map')
+      return call(
+        unionOfEach,
+        this.term(sets, scope),
+        lambda((set) => set),
+      );
+    return call(unionOfEach, ...this.#loop(sets.bounds, sets.body, scope, (set) => set));
   }
 
   /** Nested loops in the ordinary engine's order: all sets are evaluated first, and the first name varies fastest. */

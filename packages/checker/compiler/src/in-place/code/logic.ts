@@ -4,7 +4,15 @@ import { each, exists } from '../loops/scans.js';
 import { recurse } from '../values/budget.js';
 import { certain, equal, isIn } from '../values/compare.js';
 import { functions, product, sequences, subsets } from '../values/lazy-sets.js';
-import { difference, filter, intersection, interval, union } from '../values/sets.js';
+import {
+  difference,
+  filter,
+  intersection,
+  interval,
+  union,
+  unionOfAll,
+  unionOfEach,
+} from '../values/sets.js';
 import { boolean, concrete, integer, Lazy, type Operand } from '../values/values.js';
 import { call, lambda, operands, type Term } from './terms.js';
 
@@ -44,7 +52,16 @@ export const forAll = (set: Term, body: (x: Term) => Term): Term =>
 /** TRUE, once the terms have been evaluated. A rewrite that drops an operand must keep its errors. */
 export const defined = (...parts: readonly Term[]): Term => call(evaluated, ...parts);
 
-const lazySets = new Set<unknown>([interval, subsets, product, functions, sequences, recurse]);
+const lazySets = new Set<unknown>([
+  interval,
+  subsets,
+  product,
+  functions,
+  sequences,
+  recurse,
+  unionOfAll,
+  unionOfEach,
+]);
 const passesLazy = new Set<unknown>(['if', 'let', union, intersection, difference, filter]);
 const laziness = new WeakMap<Term, boolean>();
 

@@ -29,13 +29,12 @@ import {
   strings,
   subsets,
 } from '../values/lazy-sets.js';
-import { difference, intersection, interval, union, unionOfAll } from '../values/sets.js';
+import { difference, intersection, interval, union } from '../values/sets.js';
 import { apply, newTable } from '../values/tables.js';
 import {
   asSet,
   boolean,
   domain,
-  elements,
   enumerated,
   int32,
   integer,
@@ -92,7 +91,6 @@ const builders: Readonly<Record<string, (...args: Term[]) => Term>> = {
   '\\cup': on(union),
   '\\cap': on(intersection),
   '\\': on(difference),
-  UNION: on((sets: Operand) => unionOfAll(elements(sets))),
   Cardinality: on(cardinality),
   IsFiniteSet: (set) => defined(call(cardinality, set)),
   DOMAIN: on(domain),

@@ -93,8 +93,7 @@ function sameEntries(a: FunctionValue, b: FunctionValue): Answer {
 
 export function has(set: Operand, value: Value): Answer {
   if (set instanceof Lazy) {
-    if (typeof value !== 'object' || !(value instanceof Fields || value instanceof Sequence))
-      return set.has(value);
+    if (typeof value !== 'object') return set.has(value);
     const answer = value.memberOf === set || set.has(value);
     if (answer === true) value.memberOf = set;
     return answer;
@@ -107,9 +106,13 @@ export function has(set: Operand, value: Value): Answer {
     return typeof value === 'number'
       ? value >= set.low && value - set.low < set.size
       : set.size > 0 && unlike(value);
-  const items = set instanceof List ? set.items : giveUp('not a set');
+  return listHas(set instanceof List ? set.items : giveUp('not a set'), value);
+}
+
+export function listHas(items: readonly Value[], value: Value): Answer {
+  charge(items.length >> 2);
+  if (typeof value === 'symbol') return items.includes(value);
   let answer: Answer = false;
-  if (isLarge(set)) charge(items.length);
   for (let i = 0; i < items.length; i++) {
     const isSame = same(items[i] as Value, value);
     if (isSame === true) return true;
@@ -168,13 +171,13 @@ function updates(a: Version<Value>, b: Version<Value>): readonly Change[] | unde
     return [{ argument: a.argument as Value, before: a.value, after: values.get(a.key as Key) }];
   const path = pathFrom(a);
   if (path.at(-1)?.next !== b) return undefined;
-  const seen = new Set<Key | undefined>();
+  const oldest = new Map<Key | undefined, Version<Value>>();
+  for (let step = path.pop(); step !== undefined; step = path.pop()) oldest.set(step.key, step);
   const found: Change[] = [];
-  for (const { key, argument, value: before } of path) {
+  oldest.forEach(({ argument, value: before }, key) => {
     const after = values.get(key as Key);
-    if (!seen.has(key) && before !== after) found.push({ argument: argument as Value, before, after });
-    seen.add(key);
-  }
+    if (before !== after) found.push({ argument: argument as Value, before, after });
+  });
   return found;
 }
 

@@ -1,5 +1,5 @@
 import { giveUp } from './budget.js';
-import { both, has, isIn, same } from './compare.js';
+import { both, certain, has, isIn, listHas, same } from './compare.js';
 import { newTable, put } from './tables.js';
 import {
   type Answer,
@@ -21,7 +21,7 @@ import {
 export function setOf(items: readonly Value[]): SetValue {
   if (items.length < 2 || items.length > universe.maxSmallSize) return distinct(items);
   const kept: Value[] = [];
-  for (const item of items) if (!isIn(item, new List(kept))) kept.push(item);
+  for (const item of items) if (!certain(listHas(kept, item))) kept.push(item);
   return new List(kept);
 }
 
@@ -65,7 +65,12 @@ export function filter(
 }
 
 export function unionOfAll(sets: readonly Operand[]): SetValue | Lazy {
-  const enumerate = (): SetValue => setOf(sets.flatMap(elements));
+  const enumerate = (): SetValue => {
+    // `flatMap` is several times slower.
+    const all: Value[] = [];
+    for (const set of sets) for (const element of elements(set)) all.push(element);
+    return setOf(all);
+  };
   if (!sets.some(isLazy)) return enumerate();
   const test = (value: Value): Answer => {
     let miss: Answer = false;
@@ -84,6 +89,9 @@ export function unionOfAll(sets: readonly Operand[]): SetValue | Lazy {
   );
 }
 
+export const unionOfEach = (set: Operand, at: (element: Value) => Operand): SetValue | Lazy =>
+  unionOfAll(elements(set).map((element) => at(element)));
+
 export function union(a: Operand, b: Operand): SetValue | Lazy {
   if (isLazy(a) || isLazy(b)) return unionOfAll([a, b]);
   return asSet(a).size < asSet(b).size
@@ -92,8 +100,8 @@ export function union(a: Operand, b: Operand): SetValue | Lazy {
 }
 
 export function difference(a: Operand, b: Operand): SetValue | Lazy {
-  const removesFew = asSet(b).size < asSet(a).size && !isLazy(a) && !isLazy(b);
-  return removesFew ? elements(b).reduce(remove, a as SetValue) : filter(a, (element) => !isIn(element, b));
+  const removesFew = asSet(b).size < asSet(a).size && a instanceof Keys && !isLazy(b);
+  return removesFew ? elements(b).reduce<SetValue>(remove, a) : filter(a, (element) => !isIn(element, b));
 }
 
 export function intersection(a: Operand, b: Operand): SetValue | Lazy {

@@ -1,5 +1,5 @@
 // Values that are not interned. All are immutable to their users, so identical values are equal. Equal values may differ in
-// their class. The fields that are not `readonly` are caches.
+// their class. The fields that are not `readonly` are caches: `memberOf` is the last lazy set found to contain it.
 import { integersFrom } from '../../values/intern-table.js';
 import { maxEnumeratedSize } from '../../values/primitives.js';
 import { charge, giveUp } from './budget.js';
@@ -35,6 +35,7 @@ export class List {
   declare readonly size: number;
   sorted: readonly Value[] | undefined;
   shape: Shape | undefined;
+  memberOf: object | undefined;
 
   constructor(items: readonly Value[]) {
     this.items = items;
@@ -47,6 +48,7 @@ export class Keys {
   declare readonly version: Version<Value>;
   declare readonly size: number;
   sorted: readonly Value[] | undefined;
+  memberOf: object | undefined;
 
   constructor(version: Version<Value>) {
     this.version = version;
@@ -60,6 +62,7 @@ export class Interval {
   /** Whether the ordinary engine keeps it as a lazy set. */
   declare readonly isLazy: boolean;
   sorted: readonly Value[] | undefined;
+  memberOf: object | undefined;
 
   constructor(low: number, size: number, isLazy: boolean) {
     this.low = low;
@@ -95,7 +98,7 @@ export class Fields {
   declare readonly items: readonly Value[];
   declare readonly size: number;
   text: string | undefined;
-  memberOf: Lazy | undefined;
+  memberOf: object | undefined;
 
   constructor(shape: Shape, items: readonly Value[]) {
     this.shape = shape;
@@ -110,7 +113,7 @@ export class Sequence {
   declare readonly start: number;
   declare readonly size: number;
   text: string | undefined;
-  memberOf: Lazy | undefined;
+  memberOf: object | undefined;
 
   constructor(buffer: Value[], start: number, size: number) {
     this.buffer = buffer;

@@ -65,6 +65,7 @@ export class Version<V> {
   value: V | undefined;
   /** If true, its domain is `1..size`. False means unknown. */
   isSequence = false;
+  memberOf: object | undefined;
 
   constructor(table: Table<V>, size: number) {
     this.size = size;
