@@ -53,7 +53,7 @@ export async function openRun(
   skipped: ReadFailure[],
 ): Promise<RunStream> {
   const paths = inputs.map(({ path }) => path);
-  // Instances are not matched in place, so their events would keep both the JSON and the patterns.
+  // Most instances are not matched in place, so their events would keep both the JSON and the patterns.
   const isLazy = options.mapping?.header.partition === undefined;
   if (options.together !== true) {
     const source = sourceOf(withSmallChunks(inputs)[0] as Input);

@@ -47,7 +47,8 @@ export function successorOf(
 function byPosition(logged: JsonEvent['parameters'], formals: readonly string[]): Step['parameters'] {
   if (Array.isArray(logged)) return logged.length === formals.length ? logged : giveUp('wrong parameters');
   const values = new Array<Json | undefined>(formals.length);
-  for (const name in logged) values[positionOf(name, formals)] = (logged as JsonObject)[name];
+  const named = logged as JsonObject | undefined;
+  for (const name in named) values[positionOf(name, formals)] = named[name];
   return values;
 }
 

@@ -41,6 +41,7 @@ CHOOSE m \in msgs : \A n \in msgs : n.n % 5 <= m.n % 5
 CHOOSE k \in DOMAIN f : \A j \in DOMAIN f : f[j] >= f[k]
 {x \in s : \E y \in t \ {c} : y = x}
 {x \in s : \E y \in (IF d % 3 = 0 THEN q ELSE t) : y = x}
+<<c \in UNION {Nat, {None}}, f \in UNION {[D -> Nat] : D \in {s, t, DOMAIN f}}, UNION {s, {c}}>>
 {f[k] : k \in DOMAIN f} \cup s`.split('\n');
 
 /** Each formula becomes an action that stores its value. Those steps are compared, and then dropped. */
@@ -95,7 +96,6 @@ async function walkTables(run: number, invariant = 'TRUE') {
 function total(all: readonly Record<string, number>[]) {
   const sums = { accepted: 0, rejected: 0, needless: 0 };
   for (const counts of all) for (const name in counts) sums[name] = (sums[name] ?? 0) + counts[name];
-  if (process.env.WHY) console.log(sums);
   return sums;
 }
 

@@ -66,7 +66,6 @@ export async function pairOf({ root, texts, cfg }: Model, maxSmallSize: number) 
       inPlace.credit = 1e6;
       const actual = run(event);
       counts[actual ? 'accepted' : expected ? 'needless' : 'rejected'] += 1;
-      if (process.env.WHY && expected && !actual) (counts[inPlace.reason] ??= 0), counts[inPlace.reason]++;
       const words = actual?.encode(plain.heap).words;
       if (words && words.join() !== expected?.join())
         expect(engine.decode(words, 0), message).toEqual(expected && engine.decode(expected, 0));

@@ -93,7 +93,7 @@ export class InPlaceMatcher {
     this.#position += events.length;
     engine.credit += events.length * (isPaused ? creditPerPart : creditPerEvent);
     if (isPaused) return undefined;
-    const start = isInPlace ? (from.state as InPlaceState) : this.#enter(from);
+    const start = isInPlace ? from.state : this.#enter(from);
     const { credit } = engine;
     const logged = events.map(jsonEventOf);
     const split = start && this.#isAuditDue(start, events.length) ? auditedEvents : 0;
@@ -167,9 +167,11 @@ const jsonOf = ({ type, json }: Pattern): Pattern['json'] => (type === 'resemble
 
 function fieldsOf(patterns: TraceEvent['state']): JsonEvent['state'] {
   if (patterns instanceof LazyPatterns) return patterns.json;
-  return patterns.size === 0
-    ? undefined
-    : Object.fromEntries(Array.from(patterns, ([name, pattern]) => [name, jsonOf(pattern)]));
+  if (patterns.size === 0) return undefined;
+  const fields: Record<string, Pattern['json']> = {};
+  // Assigning to `__proto__` would lose the field. The engine gives up at an empty name.
+  patterns.forEach((pattern, name) => void (fields[name === '__proto__' ? '' : name] = jsonOf(pattern)));
+  return fields;
 }
 
 function jsonEventOf({ action, parameters, step, state, derived }: TraceEvent): JsonEvent {

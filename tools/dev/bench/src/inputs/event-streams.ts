@@ -8,6 +8,7 @@ export interface Event {
   readonly action: string;
   readonly params: object;
   readonly state?: object;
+  readonly derived?: object;
   readonly process?: string;
   readonly seq?: number;
   readonly clock?: Readonly<Record<string, number>>;
@@ -103,6 +104,14 @@ export function* paxos(below: Random): Generator<Event> {
     yield event('Phase2a', { b, v: 'v1' });
     yield* replies('Phase2b');
   }
+}
+
+export function* decisions(below: Random): Generator<Event> {
+  let votes = 0;
+  for (const step of paxos(below))
+    yield step.action === 'Phase2b'
+      ? { ...step, derived: { chosen: { '#set': ++votes < 3 ? [] : ['v1'] } } }
+      : step;
 }
 
 export function* buffer(below: Random): Generator<Event> {

@@ -5,6 +5,7 @@ import {
   acceptors,
   bank,
   buffer,
+  decisions,
   type Event,
   files,
   forum,
@@ -41,6 +42,15 @@ const storeOf = (keys: number): Workload => ({
   events: (below) => store(below, keys),
 });
 
+const longPaxos: Workload = {
+  description: 'Paxos.tla, ten messages per ballot',
+  module: 'LongPaxos',
+  constants: (events) => `Value = {v1, v2} Acceptor = {a1, a2, a3, a4, a5} None = None
+      Quorum <- Majorities Ballot <- Ballots MaxBallot = ${Math.ceil(events / 10)}`,
+  header: { spec: 'Paxos' },
+  events: paxos,
+};
+
 type Name =
   | 'bank'
   | 'store100'
@@ -50,6 +60,7 @@ type Name =
   | 'oplog'
   | 'files'
   | 'paxos'
+  | 'decisions'
   | 'hidden'
   | 'clocks'
   | 'forum'
@@ -70,14 +81,8 @@ export const workloads: Readonly<Record<Name, Workload>> = {
   queue: { description: 'a backlog of 1,000 jobs', module: 'Queue', events: queue },
   oplog: { description: 'three growing sequences', module: 'Oplog', events: oplog },
   files: { description: 'a growing set', module: 'Files', events: files },
-  paxos: {
-    description: 'Paxos.tla, ten messages per ballot',
-    module: 'LongPaxos',
-    constants: (events) => `Value = {v1, v2} Acceptor = {a1, a2, a3, a4, a5} None = None
-      Quorum <- Majorities Ballot <- Ballots MaxBallot = ${Math.ceil(events / 10)}`,
-    header: { spec: 'Paxos' },
-    events: paxos,
-  },
+  paxos: longPaxos,
+  decisions: { ...longPaxos, description: 'the same, with `chosen` logged at each vote', events: decisions },
   hidden: {
     description: 'a buffer with hidden flushes',
     module: 'Buffer',

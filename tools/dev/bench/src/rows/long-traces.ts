@@ -34,6 +34,7 @@ export function longTraceBenchmarks(bench: BenchContext): readonly Benchmark[] {
     ),
     ...(['forum', 'versions', 'ids'] as const).flatMap((name) => pair(name, 300_000)),
     ...pair('paxos', 100_000),
+    ...pair('decisions', 100_000),
     // A million slots, and their elections.
     ...pair('slots', 5_040_000, slotsGoal),
     { ...row(bench, 'slots-nodes', workloads.slots, 5_040_000, true), goal: slotsGoal },
