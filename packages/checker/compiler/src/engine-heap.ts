@@ -79,7 +79,7 @@ export class EngineHeap {
   }
 }
 
-export class LazyLabel implements Label {
+class LazyLabel implements Label {
   readonly action: string;
   readonly parameters: readonly TlaValue[];
 

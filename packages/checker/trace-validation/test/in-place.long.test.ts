@@ -2,6 +2,7 @@ import { InPlaceEngine } from '@synod/compiler/internal';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Watch } from '../../compiler/dist/in-place/loops/watches.js';
 import { reportTrace } from '../src/run/check-trace.js';
+import { InPlaceMatcher } from '../src/stream/in-place.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
 afterEach(() => void vi.restoreAllMocks());
@@ -74,4 +75,41 @@ it('hands over a linked list of any length', async () => {
   const { verdict, accepted } = await validate(30_000, (i) => ({ action: i === 29_000 ? 'Probe' : 'Push' }));
   expect(verdict).toBe('conforms');
   expect(accepted).toBeGreaterThan(28_000);
+});
+
+it.each([
+  [
+    'an invariant that fails to evaluate while nothing moves',
+    '1 \\div n < 2',
+    { step: false, state: { n: 0 } },
+    { action: 'Shut' },
+  ],
+  ['the explanation of an omitted parameter', 'TRUE', { action: 'Inc' }, { action: 'Inc' }],
+])('reports as the ordinary engine does: %s', async (_, invariant, first, last) => {
+  const module = String.raw`---- MODULE M ----
+EXTENDS Integers
+VARIABLES n, open
+Init == n = 0 /\ open = TRUE
+Inc(c) == open /\ n' = n + 1 /\ UNCHANGED open
+Shut == open' = FALSE /\ UNCHANGED n
+Next == Shut \/ \E c \in {"a", "b", "c"} : Inc(c)
+Inv == ${invariant}
+====`;
+  const events = [
+    first,
+    ...Array.from({ length: 12_000 }, () => ({ action: 'Inc' })),
+    { action: 'Shut' },
+    last,
+  ];
+  const report = async () => ({
+    ...reportTrace(
+      traceOfLines({ trace: 1, spec: 'M' }, events),
+      await modelOfText(module, 'INIT Init NEXT Next INVARIANT Inv'),
+      ['run'],
+    ),
+    seconds: 0,
+  });
+  const actual = await report();
+  vi.spyOn(InPlaceMatcher, 'open').mockReturnValue(undefined);
+  expect(actual).toEqual(await report());
 });

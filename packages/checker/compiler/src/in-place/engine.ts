@@ -1,5 +1,9 @@
 // Follows a trace while one state is possible. See docs/internals/incremental-evaluation.md.
+
+import { type Label, labelKey } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
+import { getOrCompute, lazily } from '../cache.js';
+import { bindInternTable } from '../codegen/run.js';
 import type { EngineHeap } from '../engine-heap.js';
 import type { Lowered } from '../ir/model.js';
 import { enterTable, InternTable, stringOrder, wordOf } from '../values/intern-table.js';
@@ -8,8 +12,8 @@ import { enterSlots, type Slots } from './loops/sites.js';
 import { type Names, Program } from './program.js';
 import { type JsonEvent, type StepContext, successorOf } from './step.js';
 import { attempt, budget, gaveUp, scanWeight } from './values/budget.js';
-import { listText } from './values/canonical.js';
-import { countParts, importer, intern } from './values/convert.js';
+import { keyOf } from './values/canonical.js';
+import { countParts, importer, intern, toTla } from './values/convert.js';
 import { enterUniverse, type Universe, type Value } from './values/values.js';
 
 /** A state of an ordinary engine. */
@@ -18,7 +22,9 @@ export interface EncodedState {
   readonly words: Int32Array;
 }
 
-const maxKeyWork = 500;
+const maxKeyWork = 300;
+const identities = new WeakMap<object, number>();
+let lastIdentity = 0;
 
 /** A state that stays valid, whatever steps are taken from it or from any other. */
 export class InPlaceState {
@@ -39,11 +45,15 @@ export class InPlaceState {
     return this.values.reduce<number>((sum, value) => sum + countParts(value), 0);
   }
 
-  /** Equal for equal states. Undefined if it is large. */
-  get key(): string | undefined {
+  /** Equal keys mean equal states. A large value has the same key only while it is identical. */
+  get key(): string {
     enterUniverse(this.universe);
-    budget.credit = maxKeyWork;
-    return attempt(() => listText('<', this.values));
+    const keys = this.values.map((value) => {
+      if (typeof value !== 'object') return String(value);
+      budget.credit = maxKeyWork;
+      return attempt(() => keyOf(value)) ?? getOrCompute(identities, value, () => ++lastIdentity);
+    });
+    return JSON.stringify(keys);
   }
 
   /** @param heap where to put the values, unless another heap has them already */
@@ -57,7 +67,10 @@ export class InPlaceState {
   }
 }
 
-export interface InPlaceOptions extends Pick<StepContext, 'labels' | 'maxLabels'> {
+export interface InPlaceOptions {
+  /** Receives the labels of the first steps, from which explanations take the values of omitted parameters. */
+  readonly labels: Label[];
+  readonly maxLabels: number;
   readonly names: Names;
   readonly modelValue: (name: string) => TlaValue | undefined;
   readonly knownValue: LoggedValues['known'];
@@ -71,12 +84,33 @@ export interface InPlaceChecks
   readonly invariants: readonly string[];
 }
 
+/** A parameter can be as large as the state, and few labels are ever read. */
+class DeferredLabel implements Label {
+  readonly action: string;
+  readonly #parameters: () => readonly TlaValue[];
+
+  constructor(action: string, parameters: () => readonly TlaValue[]) {
+    this.action = action;
+    this.#parameters = parameters;
+  }
+
+  get parameters(): readonly TlaValue[] {
+    return this.#parameters();
+  }
+
+  get key(): string {
+    return labelKey(this.action, this.parameters);
+  }
+}
+
 const maxScratchBytes = 1_000_000;
 
 /** It accepts events only if the ordinary engine would, with the same single state and with nothing to report. */
 export class InPlaceEngine {
   /** The elements of long collections that it may still visit. */
   credit = 0;
+  /** The most that one call has used. The ordinary engine would need as much to start afresh. */
+  peakCost = 0;
   /** Why it last gave up. */
   reason = '';
   readonly #lowered: Lowered;
@@ -95,6 +129,7 @@ export class InPlaceEngine {
       maxSmallSize: options.maxSmallSize,
       stringOrder: stringOrder(lowered.texts),
       shapes: new Map(),
+      sortsSteps: false,
     };
     this.#logged = new LoggedValues(
       options.modelValue as (name: string) => symbol | undefined,
@@ -118,6 +153,7 @@ export class InPlaceEngine {
       this.#scratch = new InternTable(texts);
     const outer = enterTable(this.#scratch);
     enterSlots(from.slots);
+    this.#universe.sortsSteps = labels.length < maxLabels;
     this.#logged.allowsEmptyObject = checks.allowsEmptyObject;
     const values = this.#attempt(this.credit * scanWeight, () => {
       const program = (this.#program ??= new Program(this.#lowered, names));
@@ -126,21 +162,31 @@ export class InPlaceEngine {
         program,
         logged: this.#logged,
         variables,
-        labels,
-        maxLabels,
+        onLabel: this.#universe.sortsSteps ? this.#addLabel : undefined,
         invariantsHold,
         hasExcluded: checks.hasExcluded,
       };
       return events.reduce((state, event) => successorOf(state, event, context), from.values);
     });
     enterTable(outer);
+    this.peakCost = Math.max(this.peakCost, this.credit + (budget.granted - budget.credit) / scanWeight);
     this.credit = budget.credit / scanWeight;
     return values && new InPlaceState(values, from);
   }
 
+  readonly #addLabel = (action: string, values: readonly Value[]): void => {
+    const { labels, maxLabels } = this.#options;
+    const convert = (): readonly TlaValue[] =>
+      bindInternTable(this.#scratch as InternTable)(
+        () => this.#attempt(Infinity, () => values.map(toTla)) ?? [],
+      );
+    if (labels.length < maxLabels) labels.push(new DeferredLabel(action, lazily(convert)));
+  };
+
   #attempt<T>(credit: number, work: () => T): T | undefined {
     enterUniverse(this.#universe);
     budget.credit = credit;
+    budget.granted = 0;
     budget.depth = 0;
     try {
       return work();

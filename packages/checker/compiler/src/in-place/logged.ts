@@ -5,7 +5,7 @@ import type { Known } from '../plan/query/operators.js';
 import { type Condition, lookUp } from './loops/indexes.js';
 import { giveUp } from './values/budget.js';
 import { keyOf, listText } from './values/canonical.js';
-import { has } from './values/compare.js';
+import { contains } from './values/compare.js';
 import { asSequence, isSequence } from './values/functions.js';
 import { apply, entry } from './values/tables.js';
 import {
@@ -72,8 +72,8 @@ export class LoggedValues {
   members(set: Operand, json: string | number | boolean): Value[] {
     const value = typeof json === 'number' ? int32(json) : json;
     const name = typeof json === 'string' ? this.#modelValue(json) : undefined;
-    if (name === undefined || has(set, name) !== true) return has(set, value) === true ? [value] : [];
-    return has(set, value) === true ? [name, value] : [name];
+    if (name === undefined || !contains(set, name)) return contains(set, value) ? [value] : [];
+    return contains(set, value) ? [name, value] : [name];
   }
 
   #matchesItems(value: Value, items: readonly Json[]): boolean {

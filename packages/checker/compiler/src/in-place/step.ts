@@ -1,13 +1,10 @@
-import type { Label } from '@synod/spec';
 import type { Json } from '@synod/tla';
-import { LazyLabel } from '../engine-heap.js';
 import type { Known } from '../plan/query/operators.js';
 import type { Step } from './code/actions.js';
 import type { JsonObject, LoggedValues } from './logged.js';
 import type { OfState, Program } from './program.js';
 import { giveUp } from './values/budget.js';
 import { same } from './values/compare.js';
-import { toTla } from './values/convert.js';
 import type { Value } from './values/values.js';
 
 /** An event as it was logged. Each value is the JSON of a valid pattern. */
@@ -23,9 +20,7 @@ export interface StepContext {
   readonly program: Program;
   readonly logged: LoggedValues;
   readonly variables: readonly string[];
-  /** Receives the labels of the first steps, from which explanations take the values of omitted parameters. */
-  readonly labels: Label[];
-  readonly maxLabels: number;
+  readonly onLabel: ((action: string, parameters: readonly Value[]) => void) | undefined;
   readonly invariantsHold: OfState<boolean>;
   /** Whether a constraint has excluded a step already. The ordinary engine must see the first one. */
   readonly hasExcluded: boolean;
@@ -89,22 +84,21 @@ class EventStep implements Step {
   /** As in the ordinary engine, the constraints see every successor, and the invariants all those with the event's label. */
   offer(successor: readonly Value[], action: string, label: readonly Value[]): void {
     const { parameters, found } = this;
-    const { program, hasExcluded, invariantsHold, labels, maxLabels } = this.#context;
+    const { program, hasExcluded, onLabel } = this.#context;
     if (program.isWithinConstraints?.(...this.#from, ...successor) === false)
       return hasExcluded ? undefined : giveUp('a constraint');
     for (let i = 0; i < parameters.length; i++) {
       const json = parameters[i];
       if (json !== undefined && !this.logged.matches(label[i] ?? giveUp('a short label'), json)) return;
     }
-    if (found?.every((value, i) => same(value, successor[i] as Value))) return;
-    if (labels.length < maxLabels) labels.push(new LazyLabel(action, label.map(toTla)));
-    if (!invariantsHold(...successor)) giveUp('an invariant is false');
-    this.observe(successor);
+    onLabel?.(action, label);
+    if (!found?.every((value, i) => same(value, successor[i] as Value))) this.observe(successor);
   }
 
   observe(values: readonly Value[]): void {
     const { state, derived } = this.#event;
-    const { program, variables, logged } = this.#context;
+    const { program, variables, logged, invariantsHold } = this.#context;
+    if (!invariantsHold(...values)) giveUp('an invariant is false');
     for (const name in state)
       if (!logged.matches(values[positionOf(name, variables)] as Value, state[name] as Json)) return;
     for (const name in derived)

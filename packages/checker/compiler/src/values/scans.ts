@@ -32,6 +32,6 @@ export function scanItems(value: InternedValue, span: Span): readonly ConcreteVa
 }
 
 /** The default is the cost of a recursive call. */
-export function recordOperations(count: number = 20): void {
+export function recordOperations(count: number = 100): void {
   internTable.operations += count;
 }

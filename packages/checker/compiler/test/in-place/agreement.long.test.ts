@@ -42,6 +42,8 @@ CHOOSE k \in DOMAIN f : \A j \in DOMAIN f : f[j] >= f[k]
 {x \in s : \E y \in t \ {c} : y = x}
 {x \in s : \E y \in (IF d % 3 = 0 THEN q ELSE t) : y = x}
 <<c \in UNION {Nat, {None}}, f \in UNION {[D -> Nat] : D \in {s, t, DOMAIN f}}, UNION {s, {c}}>>
+{x \in s : \E y \in [k \in 0..(d % 4) |-> t][x % 2] : x > 99 /\ y = x}
+{x \in s : \E y \in <<t, IF d % 4 = 3 THEN 0 ELSE t>>[1 + (x % 2)] : x > 99 /\ y = x}
 {f[k] : k \in DOMAIN f} \cup s`.split('\n');
 
 /** Each formula becomes an action that stores its value. Those steps are compared, and then dropped. */

@@ -20,3 +20,13 @@ const isCostly = (line: string) => /x' = (Tail|SubSeq)\(x \\o/.test(line);
 it.each(cases.split('\n'))('scans no collection in each step, or gives up: %s', async (line) => {
   expect(await follow(line)).toBe(isCostly(line) ? 'too much work' : '');
 });
+
+it('gives up on elements that share their parts, whose keys would grow exponentially', async () => {
+  const line = String.raw`<<<<>>, {}>> ; x' = <<<<x[1], x[1], i>>, x[2] \cup {x[1]}>> ; TRUE`;
+  expect(await follow(line)).toMatch(/a large key|too much work/);
+});
+
+it('evaluates a costly invariant once for values that recur', async () => {
+  const quorums = String.raw`LET Q == {q \in SUBSET x : Cardinality(q) > 3} IN \A a, b \in Q : a \cap b # {}`;
+  expect(await follow(String.raw`1..7 ; x' = (1..7) \ {i % 7} ; ${quorums}`)).toBe('');
+});

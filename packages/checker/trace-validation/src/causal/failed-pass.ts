@@ -67,7 +67,8 @@ export function* failedPass(
 }
 
 const elementsPerStep = 200;
-const operationsPerStep = 2000;
+/** The default budget then lasts a few seconds at most. */
+const operationsPerStep = 16_000;
 
 function budgeted(space: StateSpace, budget: Budget): StateSpace {
   const renewal = renewalOf(space);

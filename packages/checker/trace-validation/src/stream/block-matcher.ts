@@ -74,7 +74,7 @@ export type BlockFailure = 'rejected' | 'undecided';
 /** This many states are likely to include one twice, if a run has few enough states for an epoch. */
 const maxSampledStates = 300;
 /** A state that recurs after fewer events may only mean that the system was idle. */
-const minCycle = 2000;
+const minCycle = 1000;
 
 /** Matches a run block by block, and evaluates its invariants and properties in the same pass. */
 export class BlockMatcher {
@@ -97,7 +97,7 @@ export class BlockMatcher {
   /** The position from which memoizing is tried again, after the events did not repeat. */
   #memoizesFrom = 0;
   #hasReordered = false;
-  /** Some small states that were reached in place, with their positions. Once one recurs, memoizing gets its turn. */
+  /** Some states that were reached in place, with their positions. Once one recurs, memoizing gets its turn. */
   readonly #sampled = new Map<string, number>();
   #hasRecurred = false;
 
@@ -197,12 +197,10 @@ export class BlockMatcher {
     };
     const next = inPlace.advance(state, events, checks, () => this.#renewed(from).space);
     if (next === undefined) return undefined;
-    const key =
-      this.#sampled.size < maxSampledStates && !this.#hasRecurred
-        ? (next.state as InPlaceState).key
-        : undefined;
-    if (key !== undefined)
-      this.#hasRecurred = getOrCreate(this.#sampled, key, () => from.position) < from.position - minCycle;
+    if (this.#sampled.size < maxSampledStates)
+      this.#hasRecurred ||=
+        getOrCreate(this.#sampled, (next.state as InPlaceState).key, () => from.position) <
+        from.position - minCycle;
     this.cost = 0;
     this.rejected = undefined;
     // A restriction that has not ended has the one possible state, and these events have excluded nothing.

@@ -18,8 +18,8 @@ import type { TraceEvent } from '../trace.js';
 
 /** The elements of long collections that an event may visit on average. Beyond that, the ordinary engine may be faster. */
 const creditPerEvent = 100;
-/** For building indexes and views: so much at first, and so much for each part of a state and each event of a pause. */
-const [initialCredit, creditPerPart] = [300_000, 20];
+/** For building indexes and views: so much at first, and so much for each part of a state. */
+const [initialCredit, creditPerPart] = [30_000, 20];
 
 /** Converting one part of a state, there and back, takes about as long as this many events on the ordinary engine. */
 const eventsPerPart = 0.25;
@@ -28,7 +28,7 @@ const wasteRatio = 10;
 
 const auditedEvents = 4;
 /** The events that pay for an audit: so many in any case, and so many for each part of the state. */
-const [eventsPerAudit, eventsPerAuditedPart] = isStressTest ? [0, 0] : [10_000, 40];
+const [eventsPerAudit, eventsPerAuditedPart] = isStressTest ? [0, 0] : [10_000, 15];
 
 export class InPlaceMatcher {
   /** The events on the ordinary engine that take as long as converting the last state did. */
@@ -40,10 +40,8 @@ export class InPlaceMatcher {
   #resumesAt = 0;
   #pause = 0;
   /** The events that have not paid for an audit yet. It starts with enough for a small state. */
-  #auditCredit = 3 * eventsPerAudit;
+  #auditCredit = 6 * eventsPerAudit;
   #nextAudit = 0;
-  /** The most credit that one call has used. The ordinary engine would need as much to start afresh. */
-  #peakCost = 0;
 
   /** Undefined if the run must stay on the ordinary engine. */
   static open(
@@ -91,23 +89,26 @@ export class InPlaceMatcher {
     const isInPlace = from.state instanceof InPlaceState;
     const isPaused = !isInPlace && this.#position < this.#resumesAt;
     this.#position += events.length;
-    engine.credit += events.length * (isPaused ? creditPerPart : creditPerEvent);
     if (isPaused) return undefined;
+    engine.credit += creditPerEvent * events.length;
     const start = isInPlace ? from.state : this.#enter(from);
-    const { credit } = engine;
     const logged = events.map(jsonEventOf);
     const split = start && this.#isAuditDue(start, events.length) ? auditedEvents : 0;
     const audited = split === 0 ? start : start && engine.run(start, logged.slice(0, split), checks);
     if (audited && split > 0) this.#audit(auditor(), from, events.slice(0, split), audited, checks);
     const state = audited && engine.run(audited, logged.slice(split), checks);
-    this.#peakCost = Math.max(this.#peakCost, credit - engine.credit);
-    if (state !== undefined) return { state };
-    const wanted = wasteRatio * (events.length / 2 + eventsPerPart * (start?.parts ?? this.#position));
-    const hasPaid = this.#position - this.#resumesAt > wanted && engine.credit > 0;
-    this.#pause = hasPaid || isStressTest ? 0 : Math.max(wanted, 2 * this.#pause);
+    if (state === undefined) this.#pauseAfter(events.length, start);
+    return state && { state };
+  }
+
+  /** @param start undefined if the state could not be converted */
+  #pauseAfter(events: number, start: InPlaceState | undefined): void {
+    const isExhausted = this.#engine.credit < 0;
+    const waste = events * (isExhausted ? 4 : 0.5) + eventsPerPart * (start?.parts ?? this.#position);
+    const hasPaid = !isExhausted && this.#position - this.#resumesAt > wasteRatio * waste;
+    this.#pause = hasPaid || isStressTest ? 0 : Math.max(wasteRatio * waste, 2 * this.#pause);
     this.#resumesAt = this.#position + this.#pause;
-    engine.credit = Math.max(0, engine.credit);
-    return undefined;
+    if (isExhausted) this.#engine.credit = this.#pause;
   }
 
   #enter({ state }: SavedState): InPlaceState | undefined {
@@ -122,7 +123,7 @@ export class InPlaceMatcher {
   #isAuditDue(state: InPlaceState, events: number): boolean {
     this.#auditCredit += events;
     if (this.#position < this.#nextAudit) return false;
-    const price = eventsPerAudit + eventsPerAuditedPart * (state.parts + this.#peakCost);
+    const price = eventsPerAudit + eventsPerAuditedPart * (state.parts + this.#engine.peakCost);
     const isDue = this.#nextAudit === 0 || price <= this.#auditCredit;
     if (isDue) this.#auditCredit -= price;
     this.#nextAudit = this.#position + Math.min(4 * this.#position, eventsPerAudit);

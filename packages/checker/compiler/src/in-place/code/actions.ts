@@ -8,7 +8,7 @@ import { type Known, knownEntry } from '../../plan/query/operators.js';
 import { maxEnumeratedSize } from '../../values/primitives.js';
 import type { LoggedValues } from '../logged.js';
 import { each } from '../loops/scans.js';
-import { has } from '../values/compare.js';
+import { contains } from '../values/compare.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { setOf } from '../values/sets.js';
 import { asSet, isSet, List, type Operand, type SetValue, type Value } from '../values/values.js';
@@ -62,7 +62,7 @@ function restrict(set: Operand, ...sources: readonly Known[]): Operand {
   if (source === undefined) return set;
   const last = lastRestrictions.get(source);
   const members =
-    last?.[0] === set ? last[1] : setOf(source.values.map(fromTla).filter((value) => has(set, value)));
+    last?.[0] === set ? last[1] : setOf(source.values.map(fromTla).filter((value) => contains(set, value)));
   if (source.values.length > 2) lastRestrictions.set(source, [set, members]);
   return exact !== undefined || members.size > 0 ? members : set;
 }

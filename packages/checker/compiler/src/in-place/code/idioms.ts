@@ -1,6 +1,6 @@
 // Loops that have a quicker equivalent.
 import { extreme } from '../loops/indexes.js';
-import { choose, exists, image } from '../loops/scans.js';
+import { choose, exists, image, least } from '../loops/scans.js';
 import { equal, isIn } from '../values/compare.js';
 import { functionOn, patch } from '../values/functions.js';
 import { difference, setOf } from '../values/sets.js';
@@ -21,6 +21,7 @@ export function existsTerm(set: Term, test: Term): Term {
 /** Recognizes `CHOOSE x \in S : \A y \in S : t(y) <= t(x)`, and the same for the smallest. */
 export function chooseTerm(set: Term, test: Term): Term {
   const [body] = operands(test);
+  if (body === literal(true)) return call(least, set);
   const [loop] = operands(body);
   const inner = body.op === negate && loop.op === exists && loop.args[0] === set ? loop.args[1] : undefined;
   if (inner?.args[0]?.op !== less) return call(choose, set, test);

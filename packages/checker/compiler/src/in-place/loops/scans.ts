@@ -2,12 +2,13 @@
 import { charge, giveUp } from '../values/budget.js';
 import { sorted } from '../values/canonical.js';
 import { setOf } from '../values/sets.js';
-import { elements, Keys, type Operand, type SetValue, type Value } from '../values/values.js';
+import { elements, Keys, type Operand, type SetValue, universe, type Value } from '../values/values.js';
 
 type Test = (element: Value) => boolean;
 
 /** Like `exists`, but evaluates the test for every element, as an action does. */
 export function each(set: Operand, test: Test): boolean {
+  if (universe.sortsSteps) sorted(set);
   const items = elements(set);
   let isFound = false;
   for (let i = 0; i < items.length; i++) if (test(items[i] as Value)) isFound = true;
@@ -26,6 +27,8 @@ export const exists = (set: Operand, test: Test): boolean =>
   set instanceof Keys && set.sorted === undefined ? each(set, test) : first(set, test) !== undefined;
 
 export const choose = (set: Operand, test: Test): Value => first(set, test) ?? giveUp('nothing to choose');
+
+export const least = (set: Operand): Value => choose(set, () => true);
 
 export const image = (set: Operand, at: (element: Value) => Value): SetValue =>
   setOf(elements(set).map((element) => at(element)));

@@ -1,6 +1,6 @@
 // Decides how a loop or a set operation is evaluated when its sets are large.
 import { getOrCompute } from '../../cache.js';
-import { attempt, budget } from '../values/budget.js';
+import { attempt, budget, grant } from '../values/budget.js';
 import { keyOf, listText } from '../values/canonical.js';
 import { changes, isIn } from '../values/compare.js';
 import { functionOn } from '../values/functions.js';
@@ -16,7 +16,7 @@ import {
   type Value,
 } from '../values/values.js';
 import type { Key } from '../values/versions.js';
-import { choose, each, exists, image } from './scans.js';
+import { choose, each, exists, image, least } from './scans.js';
 import { type Output, View } from './view.js';
 import type { Instance } from './watches.js';
 
@@ -78,6 +78,7 @@ export interface LoopCode {
 /** Returns the evaluator of a loop. Its `locals` are the part of `scope` that is not state. */
 export function loopSite(scan: Scan, code: () => LoopCode): (...operands: never[]) => Operand {
   let hasSlots = false;
+  let hasRun = false;
   const fromView = (slot: Slot, set: SetValue, scope: Operand[]): Operand | undefined => {
     const { inputs, body } = (code().tracked as NonNullable<LoopCode['tracked']>)();
     const view = slot.view ?? new View(body, outputs.get(scan) as Output);
@@ -88,7 +89,7 @@ export function loopSite(scan: Scan, code: () => LoopCode): (...operands: never[
     if (table === undefined) return undefined;
     slot.view = view;
     if (scan === each || scan === exists) return table.size > 0;
-    if (scan === choose) return choose(new Keys(table), () => true);
+    if (scan === choose) return least(new Keys(table));
     return scan === functionOn ? table : new Keys(table);
   };
   const run = (
@@ -101,6 +102,8 @@ export function loopSite(scan: Scan, code: () => LoopCode): (...operands: never[
       return filter(operand, body, (set) => run(set, body, scope, locals) as SetValue);
     const set = enumerated(operand);
     if (!isLarge(set)) return scan(set, body);
+    if (!hasRun) grant(set.size);
+    hasRun = true;
     const slot = hasSlots ? slotOf(run, locals) : undefined;
     const known = slot && (slot.view || slot.debt >= set.size) ? fromView(slot, set, scope) : undefined;
     if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 import { attempt, charge } from '../values/budget.js';
 import { keyOf } from '../values/canonical.js';
-import { changes, has, same } from '../values/compare.js';
+import { changes, contains, same } from '../values/compare.js';
 import { entry, newTable, put } from '../values/tables.js';
 import { elements, type Operand, type SetValue, type Value } from '../values/values.js';
 import type { Version } from '../values/versions.js';
@@ -86,5 +86,5 @@ function distinctIn(set: SetValue, values: readonly Value[]): readonly Value[] {
   charge(values.length);
   const unique =
     values.length < 2 ? values : [...new Map(values.map((value) => [keyOf(value), value])).values()];
-  return unique.filter((value) => has(set, value));
+  return unique.filter((value) => contains(set, value));
 }

@@ -191,6 +191,9 @@ export function readCompared(instance: Instance, source: Watched, other: Value, 
   return source.value;
 }
 
+/** The key of a loop whose guard is false. No row affects it, but it fails if the rows cease to exist. */
+const noRow = Symbol('no row');
+
 /** Returns the rows of an inner loop. Those with another key cannot affect its result. */
 export function readRows(
   instance: Instance,
@@ -204,8 +207,8 @@ export function readRows(
     classifier: new Classifier(conditions),
     readers: new Readers(),
   }));
-  const key = attempt(() => join.classifier.ofProbes(probes) ?? null);
+  const key = attempt(() => join.classifier.ofProbes(probes) ?? noRow);
   if (key === undefined) return readWhole(instance, source);
-  if (key !== null) join.readers.add(key, instance.element);
+  join.readers.add(key, instance.element);
   return source.value;
 }

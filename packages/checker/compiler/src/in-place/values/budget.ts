@@ -18,8 +18,8 @@ export function attempt<T>(evaluate: () => T): T | undefined {
   }
 }
 
-/** The work that may still be done, and the depth of the recursion in progress. */
-export const budget: { credit: number; depth: number } = { credit: 0, depth: 0 };
+/** The work that may still be done, how much of it loops were granted to start with, and the depth of recursion. */
+export const budget: { credit: number; granted: number; depth: number } = { credit: 0, granted: 0, depth: 0 };
 
 /** The ordinary engine may avoid a pass over a long collection, so each of its elements costs this much, and not 1. */
 export const scanWeight = 32;
@@ -28,6 +28,12 @@ const maxShortPass = 64;
 export function charge(elements: number): void {
   budget.credit -= elements > maxShortPass ? scanWeight * elements : elements;
   if (budget.credit < 0) giveUp('too much work');
+}
+
+/** Pays for the first few passes over a set. A large constant is in no state, so nothing else would. */
+export function grant(elements: number): void {
+  budget.credit += 20 * scanWeight * elements;
+  budget.granted += 20 * scanWeight * elements;
 }
 
 /** The ordinary engine does not overflow its stack at this depth. */

@@ -1,5 +1,5 @@
 // What does not depend on the class of a value: its key, its place in TLC's order, and its type.
-import { charge } from './budget.js';
+import { charge, giveUp } from './budget.js';
 import {
   domain,
   elements,
@@ -31,13 +31,18 @@ function textOf(value: Value): string {
   return (f.text ??= listText(f instanceof Fields ? f.shape.id : '<', f.items));
 }
 
+/** A text repeats the parts that a value shares, as in a chain of blocks. Interning does not. */
+const maxTextLength = 10_000;
+
 /** Unlike a concatenation, the result of `join` is flat, so it takes no more memory than its characters. */
 export function listText(tag: string | number, items: readonly Value[]): string {
-  charge(Math.min(items.length, 8) + (items.length >> 2));
+  charge(4);
   const parts = [textMark, tag];
   for (const item of items) parts.push(textOf(item));
   parts.push(')');
-  return parts.join();
+  const text = parts.join();
+  charge(text.length >> 4);
+  return text.length > maxTextLength ? giveUp('a large key') : text;
 }
 
 const maxShapes = 1000;
@@ -57,9 +62,16 @@ export const isOneToN = (items: readonly Value[]): boolean => items.every((item,
 /** A function with its values in the order of its domain. Equal functions get the same class and shape. */
 export function canonical(f: FunctionValue): Fields | Sequence {
   if (!(f instanceof Version)) return f;
+  if (f.flat !== undefined) return f.flat as Fields | Sequence;
+  const table = f.own();
+  const valuesAt = (all: readonly Value[]): Value[] => all.map((argument) => f.get(keyOf(argument)) as Value);
+  const last = table.flat instanceof Fields && table.flat.size === f.size ? table.flat.shape : undefined;
+  const items = last && valuesAt(elements(last.domain));
+  if (last && items && !items.includes(undefined as never)) return (f.flat = new Fields(last, items));
   const all = sorted(domain(f));
-  const items = all.map((argument) => f.get(keyOf(argument)) as Value);
-  return isOneToN(all) ? tuple(items) : new Fields(shapeOf(all), items);
+  const flat = isOneToN(all) ? tuple(valuesAt(all)) : new Fields(shapeOf(all), valuesAt(all));
+  table.flat = flat;
+  return (f.flat = flat);
 }
 
 /** The elements in the order in which the ordinary engine visits them. */
@@ -98,6 +110,8 @@ function sortedParts(value: Value & object): readonly Value[] {
 
 /** Longer sequences are expected to have one type of item. */
 const maxTupleSize = 16;
+/** A type takes memory, and grows with the depth of its values. */
+const costOfType = 100;
 
 /**
  * Adds a value to a type. While this has returned true, TLC can compare any two of the type's values, so a hash table may
@@ -120,9 +134,10 @@ function partsFit(type: Type, value: Value & object): boolean {
   const form = isUniform ? 'any' : id;
   let ranges = (type.ranges ??= new Map()).get(form);
   if ((ranges === undefined || isUniform) && !partsFit(type, domain(f))) return false;
+  if (ranges === undefined) charge(costOfType);
   if (ranges === undefined) type.ranges.set(form, (ranges = []));
   const { items } = f;
-  charge(items.length >> 3);
+  charge(4 + (items.length >> 1));
   for (let i = 0; i < items.length; i++)
     if (!fits((ranges[isUniform ? 0 : i] ??= new Type()), items[i] as Value)) return false;
   return true;

@@ -48,6 +48,7 @@ export function same(a: Value, b: Value): Answer {
     return typeof a === typeof b ? false : (unlike(a) ?? unlike(b));
   if (a instanceof Fields && b instanceof Fields && a.shape.id === b.shape.id) {
     let answer: Answer = true;
+    charge(1);
     for (let i = 0; answer && i < a.size; i++) answer = same(a.items[i] as Value, b.items[i] as Value);
     return answer;
   }
@@ -94,8 +95,8 @@ function sameEntries(a: FunctionValue, b: FunctionValue): Answer {
 export function has(set: Operand, value: Value): Answer {
   if (set instanceof Lazy) {
     if (typeof value !== 'object') return set.has(value);
-    const answer = value.memberOf === set || set.has(value);
-    if (answer === true) value.memberOf = set;
+    const answer = value.memberOf === set.id || set.has(value);
+    if (answer === true) value.memberOf = set.id;
     return answer;
   }
   if (set instanceof Keys) {
@@ -108,6 +109,10 @@ export function has(set: Operand, value: Value): Answer {
       : set.size > 0 && unlike(value);
   return listHas(set instanceof List ? set.items : giveUp('not a set'), value);
 }
+
+/** Membership, for a value that the specification does not ask about. Unlike `has`, it leaves a table's type as it is. */
+export const contains = (set: Operand, value: Value): boolean =>
+  set instanceof Keys ? set.version.get(keyOf(value)) !== undefined : has(set, value) === true;
 
 export function listHas(items: readonly Value[], value: Value): Answer {
   charge(items.length >> 2);
@@ -136,7 +141,7 @@ export function isSubset(a: Operand, superset: Operand): Answer {
   for (const { argument, after } of changes(note.subset ?? a, a))
     if (after !== undefined) answer = both(answer, has(b, argument));
   for (const { argument, after } of changes((note.superset ?? b) as SetValue, b as SetValue))
-    if (after === undefined && has(a, argument) === true) answer = both(answer, has(b, argument));
+    if (after === undefined && contains(a, argument)) answer = both(answer, has(b, argument));
   if (answer !== true) return answer;
   note.subset = a;
   note.superset = b;
@@ -203,7 +208,7 @@ export function changes<T extends SetValue | FunctionValue>(a: T | undefined, b:
 }
 
 function partAt(value: SetValue | FunctionValue, argument: Value): Value | undefined {
-  return isFunction(value) ? entry(value, argument) : has(value, argument) || undefined;
+  return isFunction(value) ? entry(value, argument) : contains(value, argument) || undefined;
 }
 
 function differingArguments(

@@ -27,7 +27,7 @@ export function functionOn(set: Operand, at: (argument: Value, index: number) =>
   const all = isFlat ? sorted(set) : elements(set);
   const items = all.map(at);
   if (isOneToN(all)) return tuple(items);
-  return isFlat ? new Fields((set.shape ??= shapeOf(all)), items) : newTable(all, items);
+  return isFlat ? new Fields((set.shape ??= shapeOf(all)), items) : newTable(all, items, set);
 }
 
 function asTable(f: FunctionValue): Version<Value> {

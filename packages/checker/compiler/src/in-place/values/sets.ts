@@ -26,8 +26,8 @@ export function setOf(items: readonly Value[]): SetValue {
 }
 
 /** Like `setOf`, for some elements of a set. */
-const distinct = (items: readonly Value[]): SetValue =>
-  items.length > universe.maxSmallSize ? new Keys(newTable(items)) : new List(items);
+const distinct = (items: readonly Value[], source?: Operand): SetValue =>
+  items.length > universe.maxSmallSize ? new Keys(newTable(items, items, source)) : new List(items);
 
 /** As in the ordinary engine. */
 const maxEagerInterval = 64;
@@ -46,8 +46,23 @@ export function add(set: SetValue, value: Value): SetValue {
 
 export function remove(set: SetValue, value: Value): SetValue {
   if (!isIn(value, set)) return set;
-  if (set instanceof Keys) return new Keys(put(set.version, value, undefined));
-  return distinct(elements(set).filter((element) => same(element, value) !== true));
+  const isOther = (element: Value): boolean => same(element, value) !== true;
+  if (!(set instanceof Keys)) return distinct(elements(set).filter(isOther));
+  const rest = new Keys(put(set.version, value, undefined));
+  // A recursion that takes one element after another with CHOOSE then sorts only once.
+  if (set.sorted?.[0] === value) rest.sorted = elements(set).slice(1);
+  return rest;
+}
+
+/** If few elements go, the result is a version of the set, so it keeps the set's indexes. */
+function filterEnumerated(set: Operand, test: (element: Value) => boolean): SetValue {
+  const kept: Value[] = [];
+  const dropped: Value[] = [];
+  for (const element of elements(set)) (test(element) ? kept : dropped).push(element);
+  if (dropped.length === 0) return set as SetValue;
+  return set instanceof Keys && 4 * dropped.length < kept.length
+    ? dropped.reduce<SetValue>(remove, set)
+    : distinct(kept, set);
 }
 
 /** @param select filters an enumerated set */
@@ -56,7 +71,7 @@ export function filter(
   test: (element: Value) => boolean,
   select?: (set: SetValue) => SetValue,
 ): SetValue | Lazy {
-  if (!isLazy(set)) return distinct(elements(set).filter((element) => test(element)));
+  if (!isLazy(set)) return filterEnumerated(set, test);
   return new Lazy(
     Number.NaN,
     (value) => has(set, value) && test(value),

@@ -1,23 +1,30 @@
 import { charge, giveUp } from './budget.js';
 import { fits, keyOf } from './canonical.js';
-import { Fields, type Operand, Sequence, type Value } from './values.js';
+import { Fields, Keys, type Operand, Sequence, type Value } from './values.js';
 import { Table, tableOf, Version } from './versions.js';
 
-/** @param values by default, the table is a set */
-export function newTable(all: readonly Value[], values: readonly Value[] = all): Version<Value> {
+/**
+ * @param values by default, the table is a set
+ * @param source a set that has all the arguments
+ */
+export function newTable(
+  all: readonly Value[],
+  values: readonly Value[] = all,
+  source?: Operand,
+): Version<Value> {
   charge(all.length);
-  const table = new Table<Value>();
+  const table = new Table<Value>(source instanceof Keys ? tableOf(source.version).type : undefined);
   all.forEach((argument, i) => {
-    if (!fits(table.type, argument)) giveUp('types differ');
     table.write(keyOf(argument), argument, values[i]);
+    if (!(source instanceof Keys) && !fits(table.type, argument)) giveUp('types differ');
   });
   return new Version(table, table.values.size);
 }
 
 /** @param value undefined to remove the entry */
 export function put(from: Version<Value>, argument: Value, value: Value | undefined): Version<Value> {
-  if (!fits(tableOf(from).type, argument)) giveUp('types differ');
   const to = from.with(keyOf(argument), argument, value);
+  if (to.size > from.size && !fits(tableOf(to).type, argument)) giveUp('types differ');
   to.isSequence ||= from.isSequence && (to.size === from.size || argument === Math.max(to.size, from.size));
   return to;
 }

@@ -1,5 +1,5 @@
 // Values that are not interned. All are immutable to their users, so identical values are equal. Equal values may differ in
-// their class. The fields that are not `readonly` are caches: `memberOf` is the last lazy set found to contain it.
+// their class. The fields that are not `readonly` are caches: `memberOf` is the `id` of the last lazy set found to contain it.
 import { integersFrom } from '../../values/intern-table.js';
 import { maxEnumeratedSize } from '../../values/primitives.js';
 import { charge, giveUp } from './budget.js';
@@ -21,6 +21,8 @@ export interface Universe {
   readonly stringOrder: (a: string, b: string) => number;
   /** By the text of their domain. None is ever removed, so a domain always gets the same `id`. */
   readonly shapes: Map<string, Shape>;
+  /** Whether actions must find their steps in the ordinary engine's order, because their labels are kept. */
+  sortsSteps: boolean;
 }
 
 export let universe: Universe;
@@ -35,7 +37,7 @@ export class List {
   declare readonly size: number;
   sorted: readonly Value[] | undefined;
   shape: Shape | undefined;
-  memberOf: object | undefined;
+  memberOf = 0;
 
   constructor(items: readonly Value[]) {
     this.items = items;
@@ -48,7 +50,7 @@ export class Keys {
   declare readonly version: Version<Value>;
   declare readonly size: number;
   sorted: readonly Value[] | undefined;
-  memberOf: object | undefined;
+  memberOf = 0;
 
   constructor(version: Version<Value>) {
     this.version = version;
@@ -62,7 +64,7 @@ export class Interval {
   /** Whether the ordinary engine keeps it as a lazy set. */
   declare readonly isLazy: boolean;
   sorted: readonly Value[] | undefined;
-  memberOf: object | undefined;
+  memberOf = 0;
 
   constructor(low: number, size: number, isLazy: boolean) {
     this.low = low;
@@ -71,8 +73,12 @@ export class Interval {
   }
 }
 
+let lazySets = 0;
+
 /** A set that is given by its test. The ordinary engine keeps the same sets lazy, so both make the same comparisons. */
 export class Lazy {
+  /** A reference would keep alive the state that its test reads, and so every earlier one. */
+  readonly id: number = ++lazySets;
   /** NaN if it is unknown. */
   readonly size: number;
   readonly has: (value: Value) => Answer;
@@ -98,7 +104,7 @@ export class Fields {
   declare readonly items: readonly Value[];
   declare readonly size: number;
   text: string | undefined;
-  memberOf: object | undefined;
+  memberOf = 0;
 
   constructor(shape: Shape, items: readonly Value[]) {
     this.shape = shape;
@@ -113,7 +119,7 @@ export class Sequence {
   declare readonly start: number;
   declare readonly size: number;
   text: string | undefined;
-  memberOf: object | undefined;
+  memberOf = 0;
 
   constructor(buffer: Value[], start: number, size: number) {
     this.buffer = buffer;
@@ -165,7 +171,7 @@ export const enumerated = (set: Operand): SetValue => concrete(asSet(set)) as Se
 export function elements(value: Operand): readonly Value[] {
   const set = value instanceof List ? value : enumerated(value);
   charge(set.size);
-  if (set instanceof List) return set.items;
+  if (set instanceof List) return set.sorted ?? set.items;
   if (set instanceof Interval) return (set.sorted ??= integersFrom(set.low, set.size));
   if (set.sorted !== undefined) return set.sorted;
   const table = set.version.own();

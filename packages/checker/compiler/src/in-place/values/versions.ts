@@ -25,13 +25,15 @@ export class Table<V> {
   readonly type: Type;
   /** The updates, and the steps of long reroots, since it was last copied. */
   wear = 0;
+  /** The last result of `canonical` for one of its versions. The next is likely to have the same domain. */
+  flat: V | undefined;
   /** Earlier results, each with the version that it is about. They may be dropped at any time. */
   notes: WeakMap<object, object> | undefined;
 
-  constructor(original?: Table<V>) {
+  constructor(type: Type = new Type(), original?: Table<V>) {
     this.values = new Map(original?.values);
     this.arguments = new Map(original?.arguments);
-    this.type = original?.type ?? new Type();
+    this.type = type;
   }
 
   write(key: Key, argument: V, value: V | undefined): void {
@@ -48,7 +50,7 @@ export class Table<V> {
     if (this.wear < 8 * this.values.size + 2000) return this;
     this.wear = 0;
     this.notes = undefined;
-    return new Table(this);
+    return new Table(this.type, this);
   }
 }
 
@@ -65,7 +67,9 @@ export class Version<V> {
   value: V | undefined;
   /** If true, its domain is `1..size`. False means unknown. */
   isSequence = false;
-  memberOf: object | undefined;
+  memberOf = 0;
+  /** The result of `canonical`. */
+  flat: V | undefined;
 
   constructor(table: Table<V>, size: number) {
     this.size = size;
