@@ -238,7 +238,7 @@ export function createPatternReader(source: object = {}): PatternReader {
     return patterns;
   };
   const readParameters: Read<Values | readonly unknown[], EventParameters> = (params, field, place) => {
-    if (rawParameters && !nestsDeeper(params as Json, maxDepth))
+    if (rawParameters && (arePlain(params) || !nestsDeeper(params as Json, maxDepth)))
       return new LazyParameters(new LazyPatterns(params, rawPattern)) as EventParameters;
     if (isLazy && arePlain(params))
       return new LazyParameters(new LazyPatterns(params, readLater)) as EventParameters;

@@ -48,10 +48,7 @@ function load(write: (frame: Frame) => string): never {
   return create([...frame.references.keys()]) as never;
 }
 
-export function compile(
-  parameters: readonly Term[],
-  body: Term,
-): (...values: unknown[]) => never {
+export function compile(parameters: readonly Term[], body: Term): (...values: unknown[]) => never {
   return load((frame) => `return ${functionCode(parameters, body, frame)}`);
 }
 
