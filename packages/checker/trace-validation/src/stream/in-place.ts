@@ -140,19 +140,26 @@ export class InPlaceMatcher {
   ): void {
     const { load } = renewalOf(space);
     const invariants = space.invariants?.filter(({ name }) => checks.invariants.includes(name)) ?? [];
+    // A derived operator can take long to evaluate afresh. Without it, an event may have several successors.
+    const skipsDerived =
+      !isStressTest &&
+      eventsPerAuditedPart * this.#engine.peakCost > Math.max(this.#position, 20 * eventsPerAudit);
     let cause: unknown;
     try {
       const matcher = new Matcher(
         space,
-        events.map((event) => this.#binder.resolve(event)),
+        events.map((event) => this.#binder.resolve(skipsDerived ? { ...event, derived: new Map() } : event)),
         [],
       );
       let state = load(from);
-      const agrees = events.every((_, kind) => {
+      let agrees = true;
+      for (let kind = 0; agrees && kind < events.length; kind++) {
         const successors = [...matcher.directly(kind, state)];
-        state = successors[0] as number;
-        return successors.length === 1 && invariants.every(({ holds }) => holds(state));
-      });
+        if (skipsDerived && successors.length > 1) return;
+        const next = successors[0] as number;
+        agrees = successors.length === 1 && invariants.every(({ holds }) => holds(next));
+        state = next;
+      }
       if (agrees && state === load({ state: to })) return;
     } catch (error) {
       if (!(error instanceof InputError || error instanceof EvaluationError)) throw error;
