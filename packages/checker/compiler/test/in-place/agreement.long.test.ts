@@ -44,7 +44,17 @@ CHOOSE k \in DOMAIN f : \A j \in DOMAIN f : f[j] >= f[k]
 <<c \in UNION {Nat, {None}}, f \in UNION {[D -> Nat] : D \in {s, t, DOMAIN f}}, UNION {s, {c}}>>
 {x \in s : \E y \in [k \in 0..(d % 4) |-> t][x % 2] : x > 99 /\ y = x}
 {x \in s : \E y \in <<t, IF d % 4 = 3 THEN 0 ELSE t>>[1 + (x % 2)] : x > 99 /\ y = x}
+{m \in msgs : \E n \in msgs : n.type = "b" /\ m.type = "b" /\ n.v = m.v /\ n.n > m.n}
+{m \in msgs : \E n \in msgs : n.n = m.n /\ m.n > d /\ n.n = m.v}
 {f[k] : k \in DOMAIN f} \cup s`.split('\n');
+
+/** Loops of actions. Their guards select few elements, so losing one would hide a second successor or an error. */
+const loops = String.raw`\E m \in msgs : m.type = "b" /\ f[m.n] = m.v + 2 /\ c' = m.n
+\E m \in msgs : (m.type = "a" /\ At(q, m.n) = d /\ c' = m.n) \/ (m.n = c /\ c' = m.type)
+\E x \in s : IF x \in t THEN x = d /\ c' = x ELSE At(f, x) = c /\ c' = -x
+\E x \in s : IF x + 1 \notin t THEN c' = x ELSE q[x] = 4 /\ c' = -x
+\E x \in s : \E y \in {1, c} : At(f, x) = y /\ c' = x
+\E x \in DOMAIN f : (f[x] > x /\ c' = x) \/ (c' = 0 /\ x = d)`.split('\n');
 
 /** Each formula becomes an action that stores its value. Those steps are compared, and then dropped. */
 async function walkTables(run: number, invariant = 'TRUE') {
@@ -56,13 +66,13 @@ async function walkTables(run: number, invariant = 'TRUE') {
     [14, 12],
   ]) as [number, number];
   const values = [...Array.from({ length: 24 }, (_, i) => `Value${i}(a, b)`), ...written];
-  const shows = values.map(
-    (value, i) => String.raw`Show${i}(a, b) == UNCHANGED <<s, t, f, q, logs, msgs, d>> /\ c' = (${value})`,
+  const shows = [...values.map((value) => `c' = (${value})`), ...loops].map(
+    (action, i) => String.raw`Show${i}(a, b) == UNCHANGED <<s, t, f, q, logs, msgs, d>> /\ ${action}`,
   );
   const text = [
     specification(rng, size, 24).replace('Next ==', 'Steps =='),
     ...shows,
-    String.raw`Next == Steps \/ \E a, b \in Nat : ${values.map((_, i) => `Show${i}(a, b)`).join(' \\/ ')}`,
+    String.raw`Next == Steps \/ \E a, b \in Nat : ${shows.map((_, i) => `Show${i}(a, b)`).join(' \\/ ')}`,
     `Inv == ${invariant}`,
   ].join('\n');
   const pair = await pairOf(modelOf(text, 'CONSTANT None = None INVARIANT Inv'), maxSmallSize);
@@ -89,7 +99,7 @@ async function walkTables(run: number, invariant = 'TRUE') {
       [2, 3],
       [5, 1],
     ]);
-    for (const i of values.keys()) if (rng.below(5) > 0) take(`Show${i}`, parameters);
+    for (const i of shows.keys()) if (rng.below(5) > 0) take(`Show${i}`, parameters);
     take(`Guarded${rng.below(6)}`, parameters);
   }
   return pair.counts;

@@ -21,6 +21,15 @@ it.each(cases.split('\n'))('scans no collection in each step, or gives up: %s', 
   expect(await follow(line)).toBe(isCostly(line) ? 'too much work' : '');
 });
 
+const send = String.raw`x' = x \cup {[type |-> "vote", to |-> 1 + (i % 2), bal |-> i], [type |-> "ping", id |-> i]}`;
+
+it.each([
+  String.raw`{} ; ${send} ; \A a, b \in x : a.type = "vote" /\ b.type = "vote" /\ a.bal = b.bal => a = b`,
+  String.raw`{[type |-> "ping", id |-> 0]} ; \E m \in x : (m.type = "vote" /\ m.bal = <<n, n - 1>>[m.to] /\ ${send}) \/ (m.type = "ping" /\ m.id = n /\ ${send}) ; TRUE`,
+])('scans no set of messages whose fields depend on their type: %s', async (line) => {
+  expect(await follow(line)).toBe('');
+});
+
 it('gives up on elements that share their parts, whose keys would grow exponentially', async () => {
   const line = String.raw`<<<<>>, {}>> ; x' = <<<<x[1], x[1], i>>, x[2] \cup {x[1]}>> ; TRUE`;
   expect(await follow(line)).toMatch(/a large key|too much work/);

@@ -5,7 +5,7 @@ import { equal, isIn, same } from '../values/compare.js';
 import { apply } from '../values/tables.js';
 import { domain, isFunction, isSet, type Operand } from '../values/values.js';
 import { conjuncts, less, negate } from './logic.js';
-import { call, literal, newName, operands, rewriter, share, type Term, term, uses } from './terms.js';
+import { call, literal, newName, operands, rewriter, share, type Term, term } from './terms.js';
 
 export type Compile = (parameters: readonly Term[], body: Term) => (...operands: never[]) => never;
 
@@ -19,7 +19,7 @@ export interface Lookup {
   /** The function f, if the test reads `f[x]`. The rows are then its entries, provided that the loop is over its domain. */
   readonly table: Term | undefined;
   readonly conditions: Term;
-  /** Its value is undefined if a probe fails. They are evaluated ahead of their guards. */
+  /** Its value is undefined if a probe fails. They are evaluated even if no row would reach them. */
   readonly probes: Term;
 }
 
@@ -44,12 +44,10 @@ export function lookupOf(test: Term, compile: Compile): Lookup | undefined {
   });
   const found: Conjunct[] = [];
   for (const written of conjuncts(operands(test)[0])) {
-    const conjunct = uses(written, 'step')
-      ? undefined
-      : classify(written, x, (part) => {
-          const column = withRow(part);
-          return [...column.free].every((name) => name === x || name === row) ? column : undefined;
-        });
+    const conjunct = classify(written, x, (part) => {
+      const column = withRow(part);
+      return [...column.free].every((name) => name === x || name === row) ? column : undefined;
+    });
     if (conjunct === undefined) break;
     found.push(conjunct);
   }
@@ -67,13 +65,21 @@ export function lookupOf(test: Term, compile: Compile): Lookup | undefined {
         }),
       ),
     ),
-    probes: orUndefined(
-      term(
-        'array',
-        found.map(({ probe = literal(true) }) => probe),
-      ),
-    ),
+    probes: orUndefined(probesOf(found, [])),
   };
+}
+
+/** The list ends at a false guard, as the test does: `m.bal` may fail unless `m.type = "2a"`. */
+function probesOf([first, ...rest]: readonly Conjunct[], earlier: readonly Term[]): Term {
+  if (first === undefined) return term('array', earlier);
+  const { relation, probe = literal(true) } = first;
+  if (relation !== 'guard') return probesOf(rest, [...earlier, probe]);
+  return call(
+    'if',
+    probe,
+    probesOf(rest, [...earlier, literal(true)]),
+    call('array', ...earlier, literal(false)),
+  );
 }
 
 /** @param columnOf returns a term as a function of the row, unless it depends on more */
