@@ -28,6 +28,9 @@ const maxFieldLists = 32;
 const maxKnownValues = 500;
 const maxKnownLength = 200;
 
+/** The JSON of a key in a `#map` that has `{}`, or an integer written as a string. Those have their own rules there. */
+const ambiguousKey = /{}|"-?\d+":|\["-?\d+",|^"-?\d+"$/;
+
 export class LoggedValues {
   /** A `{}` matches more than empty values, which the ordinary engine must report. It is left the first one. */
   allowsEmptyObject = false;
@@ -101,13 +104,11 @@ export class LoggedValues {
     if (tag !== '#map' || !isFunction(value)) return giveUp(tag);
     if (parts.length === 0) return this.matches(value, {}, isWhole);
     const hasEntries = (parts as readonly [Json, Json][]).every(([key, part]) => {
-      const found = this.#find(domain(value), key, true);
-      if (
-        found.length !== 1 ||
-        (typeof key === 'object' && /"-?\d+":|\{}|\["-?\d+",/.test(JSON.stringify(key)))
-      )
+      const [argument, rival] = this.#find(domain(value), key, true);
+      const needsExactSpelling = typeof key === 'object' || argument === undefined;
+      if (rival !== undefined || (needsExactSpelling && ambiguousKey.test(JSON.stringify(key))))
         giveUp('an unclear key');
-      return this.matches(apply(value, found[0] as Value), part, isWhole);
+      return argument !== undefined && this.matches(apply(value, argument), part, isWhole);
     });
     return hasEntries && (!isWhole || parts.length === value.size);
   }

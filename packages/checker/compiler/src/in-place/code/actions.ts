@@ -51,8 +51,14 @@ function byParameter({ parameters, logged }: Step, index: number, set: Operand):
   return isRecord && isSet(set) ? set : undefined;
 }
 
+interface Restriction {
+  readonly candidates: readonly Value[];
+  readonly set: Operand;
+  readonly members: SetValue;
+}
+
 /** A value with n names of model values has 2^n candidates, and such values recur. */
-const lastRestrictions = new WeakMap<object, readonly [set: Operand, members: SetValue]>();
+const lastRestrictions = new WeakMap<object, Restriction>();
 
 /** Like the ordinary engine, it tries every element for a value that may be logged in part, unless they are too many. */
 function restrict(set: Operand, ...sources: readonly Known[]): Operand {
@@ -60,9 +66,10 @@ function restrict(set: Operand, ...sources: readonly Known[]): Operand {
   const source = exact ?? (asSet(set).size > maxEnumeratedSize ? sources.find(Boolean) : undefined);
   if (source === undefined) return set;
   const last = lastRestrictions.get(source);
+  const candidates = last?.candidates ?? source.values.map(fromTla);
   const members =
-    last?.[0] === set ? last[1] : setOf(source.values.map(fromTla).filter((value) => contains(set, value)));
-  if (source.values.length > 2) lastRestrictions.set(source, [set, members]);
+    last?.set === set ? last.members : setOf(candidates.filter((value) => contains(set, value)));
+  if (candidates.length > 2) lastRestrictions.set(source, { candidates, set, members });
   return exact !== undefined || members.size > 0 ? members : set;
 }
 

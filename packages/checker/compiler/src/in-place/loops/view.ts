@@ -82,9 +82,10 @@ export class View {
   }
 }
 
+/** Repetitions are free, because an earlier evaluation has paid for each of its reads. */
 function distinctIn(set: SetValue, values: readonly Value[]): readonly Value[] {
-  charge(values.length);
   const unique =
     values.length < 2 ? values : [...new Map(values.map((value) => [keyOf(value), value])).values()];
+  charge(unique.length);
   return unique.filter((value) => contains(set, value));
 }
