@@ -75,6 +75,11 @@ it.each([
     String.raw`\A a \in 1..60 : \A b \in 1..60 : \A c \in 1..60 : a + b + c > 0 - issued`,
     false,
   ],
+  [
+    'loops that stop at their first witness',
+    String.raw`\A a, b \in 1..40 : \E c \in 1..60 : a + b + c > 0 - issued`,
+    true,
+  ],
   ['one loop over several', String.raw`\A a, b, c \in 1..60 : a + b + c > 0 - issued`, false],
 ])('charges the passes for an invariant with %s', async (_, invariant, isFound) => {
   const definitions = `RECURSIVE Tree(_, _)

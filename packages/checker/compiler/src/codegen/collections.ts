@@ -59,9 +59,6 @@ export function writeLoops(
       selection === undefined
         ? source
         : w.temporary(candidatesCode(w, patterns.slice(0, position + 1), source, selection), 's');
-    // An inner loop reuses its list, which was counted only once.
-    if (w.followsTraces && position < patterns.length - 1)
-      w.push(`${w.call('recordOperations', `${list}.length`)};`);
     w.push(`for (let ${index} = 0; ${index} < ${list}.length; ${index}++) {`);
     element = `${list}[${index}]`;
     bindElement(w, bound, element);

@@ -139,6 +139,7 @@ export function declareLocal(w: CodeWriter, local: Local, mayBeThunk: boolean = 
 
 /** Binds the name or the tuple pattern of a bound to an element. */
 export function bindElement(w: CodeWriter, { locals, tuple, span }: FormulaBound, element: string): void {
+  if (w.followsTraces) w.push(`${w.call('recordOperations', '1')};`);
   const items = tuple && w.temporary(w.call('elementsOfTuple', element, String(locals.length), span));
   for (const [index, local] of locals.entries())
     w.push(`const ${declareLocal(w, local)} = ${items === false ? element : `${items}[${index}]`};`);

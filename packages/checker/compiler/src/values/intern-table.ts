@@ -92,7 +92,7 @@ export class InternTable {
   readonly scans: Map<Span, number> = new Map();
   /** Their total, which is never reset. It measures the cost of an evaluation. */
   scanned = 0;
-  /** The cost of what `scanned` leaves out, in the same unit: loops over small collections, and recursion. */
+  /** The cost of all evaluation so far, in iterations of a loop. It also covers small collections, and recursion. */
   operations = 0;
   /** Set while a formula is evaluated speculatively. A scan that takes `scanned` beyond it throws. */
   maxScanned: number = Infinity;

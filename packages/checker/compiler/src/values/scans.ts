@@ -27,11 +27,10 @@ export function withScanLimit<Result>(elements: number, evaluate: () => Result):
 /** The items of a value, for an operation that visits them all. */
 export function scanItems(value: InternedValue, span: Span): readonly ConcreteValue[] {
   if (value.tree !== undefined) recordScan(span, value.tree.size);
-  else internTable.operations += value.items.length;
   return value.items;
 }
 
 /** The default is the cost of a recursive call. */
-export function recordOperations(count: number = 100): void {
+export function recordOperations(count: number = 20): void {
   internTable.operations += count;
 }

@@ -32,7 +32,7 @@ export interface Renewal {
   readonly hasExcluded: () => boolean;
   /** The scans since the last call. */
   readonly takeScans: () => readonly Scan[];
-  /** A running count of the evaluation that is not in the scans. Absent without a compiled module. */
+  /** A running count of the iterations of loops, and of recursive calls. Absent without a compiled module. */
   readonly operations?: () => number;
   /** The milliseconds of each action, invariant and property since the last call. Absent without a compiled module. */
   readonly takeTimes?: () => ReadonlyMap<string, number>;

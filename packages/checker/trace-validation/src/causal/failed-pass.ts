@@ -67,8 +67,8 @@ export function* failedPass(
 }
 
 const elementsPerStep = 200;
-/** The default budget then lasts a few seconds at most. */
-const operationsPerStep = 16_000;
+/** The default budget then covers about 100 million iterations of a loop, which take a few seconds. */
+const operationsPerStep = 2500;
 
 function budgeted(space: StateSpace, budget: Budget): StateSpace {
   const renewal = renewalOf(space);
