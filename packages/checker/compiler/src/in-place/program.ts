@@ -6,8 +6,7 @@ import { planTerm, type Step } from './code/actions.js';
 import { type Scope, Translator } from './code/formulas.js';
 import { compile } from './code/generate.js';
 import { and, asTest, asValue, conjuncts } from './code/logic.js';
-import { call, newName, share, type Term } from './code/terms.js';
-import { remembering } from './loops/remember.js';
+import { newName, share, type Term } from './code/terms.js';
 import { giveUp } from './values/budget.js';
 import type { Value } from './values/values.js';
 
@@ -81,7 +80,7 @@ export class Program {
   #tests(formulas: readonly Named[], states: Partial<Scope>): readonly Term[] {
     return formulas
       .flatMap(({ body }) => conjuncts(asTest(this.#translator.term(body, { ...this.#scope, ...states }))))
-      .map((test) => share(call(remembering(compile([...test.free], test)), ...test.free)));
+      .map(share);
   }
 
   #compileAction(logged: string | undefined): Action {

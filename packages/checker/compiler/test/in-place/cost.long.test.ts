@@ -35,7 +35,7 @@ it('gives up on elements that share their parts, whose keys would grow exponenti
   expect(await follow(line)).toMatch(/a large key|too much work/);
 });
 
-it('evaluates a costly invariant once for values that recur', async () => {
+it.each(['', 'n > 0 =>'])('evaluates a costly formula once for values that recur: %s', async (premise) => {
   const quorums = String.raw`LET Q == {q \in SUBSET x : Cardinality(q) > 3} IN \A a, b \in Q : a \cap b # {}`;
-  expect(await follow(String.raw`1..7 ; x' = (1..7) \ {i % 7} ; ${quorums}`)).toBe('');
+  expect(await follow(String.raw`1..7 ; x' = (1..7) \ {i % 7} ; ${premise} ${quorums}`)).toBe('');
 });

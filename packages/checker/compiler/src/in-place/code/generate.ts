@@ -1,5 +1,6 @@
 // Generates JavaScript for terms. No text of a specification becomes code: values and functions are passed in.
 import { getOrCompute, lazily } from '../../cache.js';
+import { remembering } from '../loops/remember.js';
 import {
   type LoopCode,
   loopSite,
@@ -74,13 +75,17 @@ const isQuick = ({ op, args }: Term, levels = 3): boolean =>
   args.length === 0 ||
   (levels > 0 && quickOperators.has(op) && args.every((arg) => isQuick(arg, levels - 1)));
 
-/** Constants, definitions and loop-invariant terms keep their last value. */
+const isOfState = ({ op, free }: Term): boolean =>
+  op !== 'lambda' && free.size > 0 && [...free].every(({ datum }) => datum === 'state');
+
+/** Constants, definitions, loops over the state and loop-invariant terms keep their last value. */
 function isCached(part: Term, { varying }: Frame): boolean {
   if (part.op === 'lambda') return part.isShared;
   if (part.op === 'array' || isQuick(part) || uses(part, 'step')) return false;
   return (
     part.isShared ||
     part.free.size === 0 ||
+    (outputs.has(part.op) && isOfState(part)) ||
     (varying !== undefined && ![...part.free].some((name) => varying.has(name)))
   );
 }
@@ -100,7 +105,8 @@ function cacheOf(part: Term): Operator {
     const value = `${names.length === 0 ? refer(frame, presort) : ''}(${plainCode(part, frame)})`;
     const each = (text: string): string => names.map((name) => text.replaceAll('$', name)).join('');
     return `let last${each(',$_')};
-      const evaluate=(${names.join()})=>{${declarations(frame)}last=${value};${each('$_=$;')}return last};
+      const compute=${isOfState(part) ? refer(frame, remembering) : ''}((${names.join()})=>{${declarations(frame)}return ${value}});
+      const evaluate=(${names.join()})=>{last=compute(${names.join()});${each('$_=$;')}return last};
       return(${names.join()})=>last!==undefined${each('&&$===$_')}?last:evaluate(${names.join()})`;
   });
 }

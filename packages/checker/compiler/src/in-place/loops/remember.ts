@@ -1,16 +1,16 @@
 import { attempt, budget } from '../values/budget.js';
 import { listText } from '../values/canonical.js';
-import type { Value } from '../values/values.js';
+import { isLarge, type Operand, type Value } from '../values/values.js';
 
 const minCost = 100;
-const maxKeys = 2000;
+const maxKeys = 5000;
 
 /**
- * Makes a costly test remember the small values for which it holds. A few variables often recur while the state as a whole
- * does not, and the ordinary engine gains from that too. It stops for good once it has missed far more often than not.
+ * Makes a costly function remember its small results for small values. A few variables often recur while the state as a
+ * whole does not, and the ordinary engine gains from that too. It stops for good once it has missed far more often than not.
  */
-export function remembering(test: (...values: Value[]) => boolean): typeof test {
-  const holdsFor = new Set<string | undefined>();
+export function remembering(evaluate: (...values: Value[]) => Operand): typeof evaluate {
+  const results = new Map<string | undefined, Operand>();
   let cost = 0;
   let surplus = maxKeys / 2;
   return (...values) => {
@@ -20,13 +20,13 @@ export function remembering(test: (...values: Value[]) => boolean): typeof test 
       budget.credit = Math.min(cost, 10 * minCost);
       key = attempt(() => listText('<', values));
       budget.credit = credit;
-      const isKnown = holdsFor.has(key);
-      surplus += isKnown ? 1 : key === undefined ? -20 : -1;
-      if (isKnown) return true;
+      const known = results.get(key);
+      surplus += known !== undefined ? 1 : key === undefined ? -50 : -1 - (key.length >> 8);
+      if (known !== undefined) return known;
     }
-    const holds = test(...values);
+    const result = evaluate(...values);
     cost = credit - budget.credit;
-    if (holds && key !== undefined && holdsFor.size < maxKeys) holdsFor.add(key);
-    return holds;
+    if (key !== undefined && !isLarge(result) && results.size < maxKeys) results.set(key, result);
+    return result;
   };
 }
