@@ -17,6 +17,8 @@ f \in [s -> t \cup {None, 0, 1}]
 msgs \subseteq [type : {"a"}, n : s] \cup [type : {"b"}, n : 0..(N + 9), v : t \cup 0..2]
 msgs \subseteq [type : {"a"}, n : 0..N] \cup [type : {"b"}, n : Nat, v : 0..(N + 2)]
 {x \in s : <<x, c>> \in t \X (1..d)}
+<<IsABag(f), IsABag(q), f (+) SetToBag(s), f (-) SetToBag({c})>>
+<<IsABag(f), IsABag(logs[1])>>
 <<DOMAIN f = s, DOMAIN f = 1..Len(q), f = q>>
 Len(logs[1]) <= Len(q) /\ SubSeq(q, 1, Len(logs[1])) = logs[1]
 [x \in s |-> At(f, x) = c]

@@ -8,7 +8,7 @@ import type { Model } from '../differential/model.js';
 import { Follower } from '../incremental/follower.js';
 
 export function modelOf(units: string, cfg = ''): Model {
-  const text = `---- MODULE T ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${units}\n====`;
+  const text = `---- MODULE T ----\nEXTENDS Integers, Sequences, FiniteSets, TLC, Bags\n${units}\n====`;
   return { root: 'T', texts: { T: text }, cfg: `INIT Init NEXT Next ${cfg}` };
 }
 

@@ -5,7 +5,7 @@ import { unknownSpan } from '../../values/errors.js';
 import { type Value as Interned, isLazy } from '../../values/types.js';
 import { charge, giveUp } from '../values/budget.js';
 import { sorted } from '../values/canonical.js';
-import { certain, equal, isIn, isSubset } from '../values/compare.js';
+import { certain, equal, isIn, isSubset, valuesIn } from '../values/compare.js';
 import { importer, intern } from '../values/convert.js';
 import {
   append,
@@ -32,12 +32,14 @@ import {
 import { difference, intersection, interval, union } from '../values/sets.js';
 import { apply, newTable } from '../values/tables.js';
 import {
+  asFunction,
   asSet,
   boolean,
   domain,
   enumerated,
   int32,
   integer,
+  Lazy,
   type Operand,
   type Shape,
   tuple,
@@ -50,6 +52,7 @@ export const plus = (a: Operand, b: Operand): number => int32(integer(a) + integ
 export const minus = (a: Operand, b: Operand): number => int32(integer(a) - integer(b));
 export const cardinality = (set: Operand): number => enumerated(set).size;
 const pair = (argument: Value, value: Value): Value => newTable([argument], [value]);
+const counts = new Lazy(Infinity, (value) => typeof value === 'number' && value > 0);
 
 type Fold = (element: Value, sum: Value) => Value;
 
@@ -99,6 +102,7 @@ const builders: Readonly<Record<string, (...args: Term[]) => Term>> = {
     if (f.op === pair) return call(extend, g, ...f.args, literal(true));
     return g.op === pair ? call(extend, f, ...g.args, literal(false)) : call(merge, f, g);
   },
+  IsABag: on((f: Operand) => certain(valuesIn(asFunction(f), counts))),
   Len: on(length),
   Append: onValues(append),
   Head: (s) => call(apply, call(asSequence, s), literal(1)),
