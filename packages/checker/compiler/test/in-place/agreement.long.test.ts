@@ -56,6 +56,8 @@ const loops = String.raw`\E m \in msgs : m.type = "b" /\ f[m.n] = m.v + 2 /\ c' 
 \E x \in s : IF x \in t THEN x = d /\ c' = x ELSE At(f, x) = c /\ c' = -x
 \E x \in s : IF x + 1 \notin t THEN c' = x ELSE q[x] = 4 /\ c' = -x
 \E x \in s : \E y \in {1, c} : At(f, x) = y /\ c' = x
+\E x \in s : \E y \in {a, b, 4} : f[x] = y /\ x > 2 /\ c' = y
+\E x \in s : \E y \in {x + 1, 2 * x} : y \notin t /\ y < N /\ c' = x
 \E x \in DOMAIN f : (f[x] > x /\ c' = x) \/ (c' = 0 /\ x = d)`.split('\n');
 
 /** Each formula becomes an action that stores its value. Those steps are compared, and then dropped. */

@@ -39,3 +39,15 @@ it.each(['', 'n > 0 =>'])('evaluates a costly formula once for values that recur
   const quorums = String.raw`LET Q == {q \in SUBSET x : Cardinality(q) > 3} IN \A a, b \in Q : a \cap b # {}`;
   expect(await follow(String.raw`1..7 ; x' = (1..7) \ {i % 7} ; ${premise} ${quorums}`)).toBe('');
 });
+
+it('scans no set of messages if a logged parameter is bound inside their loop', async () => {
+  const units = String.raw`VARIABLES msgs, seen
+Init == msgs = {[to |-> 1 + (k % 3), seq |-> k \div 3] : k \in 3..3000} /\ seen = <<0, 0, 0>>
+Handle(n, m) == m.to = n /\ m.seq = seen[n] + 1 /\ seen' = [seen EXCEPT ![n] = m.seq] /\ UNCHANGED msgs
+Next == \E n \in 1..3, m \in msgs : Handle(n, m)`;
+  const { inPlace, run } = await pairOf(modelOf(units), 12);
+  inPlace.credit = 40_000;
+  for (let k = 3, state; k <= 3000 && inPlace.reason === ''; k++)
+    state = run({ action: 'Handle', parameters: { n: 1 + (k % 3) } }, state);
+  expect(inPlace.reason).toBe('');
+});

@@ -13,7 +13,7 @@ import { fromTla, toTla } from '../values/convert.js';
 import { setOf } from '../values/sets.js';
 import { asSet, isSet, List, type Operand, type SetValue, type Value } from '../values/values.js';
 import { extended, type Scope, type Translator, withElement } from './formulas.js';
-import { any, asTest, asValue, not } from './logic.js';
+import { asTest, asValue, not } from './logic.js';
 import {
   bind,
   call,
@@ -41,6 +41,8 @@ export interface Step {
 const offer = (step: Step, successor: readonly Value[], action: string, parameters: readonly Value[]): void =>
   step.offer(successor, action, parameters);
 const known = (step: Step, field: 'parameter' | 'after', index: number): Known => step.known(field, index);
+/** A disjunction of actions takes both branches. */
+export const any = (a: boolean, b: boolean): boolean => a || b;
 const invoke = (rest: (...values: Operand[]) => boolean, ...values: Operand[]): boolean => rest(...values);
 
 /** The common cases of `restrict`: a parameter is logged as a scalar, or as a record from a set that is enumerated. */

@@ -13,13 +13,14 @@ import { inputAt } from '../loops/watches.js';
 import { sorted } from '../values/canonical.js';
 import { equal } from '../values/compare.js';
 import { length } from '../values/functions.js';
-import { filter, setOf } from '../values/sets.js';
+import { setOf } from '../values/sets.js';
 import { apply } from '../values/tables.js';
 import { boolean, domain, isLarge, Keys } from '../values/values.js';
-import { guardOf, less, negate } from './logic.js';
+import { enabledIn } from './guards.js';
+import { less, negate } from './logic.js';
 import { candidatesOf, lookupOf } from './lookups.js';
 import { minus, plus } from './operators.js';
-import { call, newName, type Operator, operands, type Term, term, uses } from './terms.js';
+import { newName, type Operator, operands, type Term, uses } from './terms.js';
 import { track } from './tracking.js';
 
 /** A JavaScript function in the making. */
@@ -165,12 +166,8 @@ function siteCode(part: Term, [first, second]: readonly string[], frame: Frame):
 function loopCode(loop: Term): LoopCode {
   const [, at] = operands(loop);
   const set = newName();
-  if (uses(loop, 'step')) {
-    // An action must run again in each step, but its guards can have an index or a view.
-    const guard = guardOf(operands(at)[0]);
-    const enabled = guard ? call(filter, set, term('lambda', [guard], at.binds)) : set;
-    return { candidates: compile([set, ...at.free], enabled), tracked: undefined };
-  }
+  if (uses(loop, 'step'))
+    return { candidates: compile([set, ...at.free], enabledIn(set, at)), tracked: undefined };
   const lookup = outputs.get(loop.op) === 'selection' ? lookupOf(at, compile) : undefined;
   const tracked = lazily(() => {
     const { instance, body, inputs } = track(at, compile);

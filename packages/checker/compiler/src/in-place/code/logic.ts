@@ -14,12 +14,10 @@ import {
   unionOfEach,
 } from '../values/sets.js';
 import { boolean, concrete, integer, Lazy, type Operand } from '../values/values.js';
-import { call, lambda, literal, operands, type Term, term, uses } from './terms.js';
+import { call, lambda, operands, type Term } from './terms.js';
 
 export const negate = (value: boolean): boolean => !value;
 export const less = (a: Operand, b: Operand): boolean => integer(a) < integer(b);
-/** A disjunction of actions, which takes both branches. */
-export const any = (a: boolean, b: boolean): boolean => a || b;
 const evaluated = (): boolean => true;
 
 const predicates = new Set<unknown>([
@@ -74,22 +72,6 @@ function mayBeLazy(value: Term): boolean {
 }
 
 export const asValue = (value: Term): Term => (mayBeLazy(value) ? call(concrete, value) : value);
-
-/** The tests with which a part of an action begins. If they are false, it evaluates nothing else, and takes no step. */
-export function guardOf(action: Term): Term | undefined {
-  if (!uses(action, 'step')) return action;
-  const [first, second, third] = operands(action);
-  if (action.op === any) {
-    const [left, right] = [guardOf(first), guardOf(second)];
-    return left && right && or(left, right);
-  }
-  if (action.op !== '&&' && action.op !== 'if' && action.op !== each) return undefined;
-  if (uses(first, 'step')) return undefined;
-  const inner = guardOf(action.op === each ? operands(second)[0] : second);
-  if (action.op === '&&') return inner ? and(first, inner) : first;
-  if (action.op === each) return inner && call(exists, first, term('lambda', [inner], second.binds));
-  return call('if', first, inner ?? literal(true), guardOf(third) ?? literal(true));
-}
 
 /** The conditions that make up a test, in the order of their evaluation. */
 export function conjuncts(test: Term): readonly Term[] {
