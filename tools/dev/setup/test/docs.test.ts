@@ -159,7 +159,7 @@ it.each([
     'docs/reference/performance.md',
     () => [
       ...['', 'long ', 'consensus '].map(speedup),
-      ...['\\w+', 'bank', 'forum', 'paxos', 'slots'].map(rate),
+      ...['\\w+', 'forum', 'versions', 'hidden', 'paxos', 'slots'].map(rate),
       ...['put', 'get', 'put, etcd v3 API', 'get, etcd v3 API'].map(ratio),
     ],
   ],

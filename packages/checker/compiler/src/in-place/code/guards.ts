@@ -32,7 +32,8 @@ function guardOf(action: Term): Term | undefined {
   if (!uses(action, 'step')) return action;
   const [first, second, third] = operands(action);
   if (action.op === any) {
-    const [left, right] = [guardOf(first), guardOf(second)];
+    const left = guardOf(first);
+    const right = guardOf(second);
     return left && right && or(left, right);
   }
   if (action.op !== '&&' && action.op !== 'if' && action.op !== each) return undefined;
