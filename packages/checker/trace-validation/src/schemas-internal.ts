@@ -1,6 +1,6 @@
 /**
  * Internal API: for Synod's own packages. It can change in any release.
- * The readers that load zod when they are imported. They are separate because that is slow.
+ * The readers of mappings and of other checkers' traces, which most commands do not load.
  *
  * @packageDocumentation
  */

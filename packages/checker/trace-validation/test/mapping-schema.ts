@@ -3,7 +3,9 @@ import * as z from 'zod';
 import { conversions } from '../src/mapping/convert.js';
 import { formatNames, systemFormatNames } from '../src/mapping/formats.js';
 import { mappingSchema } from '../src/mapping/schema.js';
-import { completeValue, observedValue } from '../src/read/value-schema.js';
+import { valueSchemas } from '../src/read/value-schema.js';
+
+const { complete: completeValue, observed: observedValue } = valueSchemas();
 
 // The schemas of templates and conditions, from which docs/mapping.schema.json is generated. The mapping reader
 // validates these parts with its own code, which gives better error messages; a test checks that the two agree.

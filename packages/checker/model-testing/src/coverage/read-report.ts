@@ -2,7 +2,8 @@ import type { Unchecked } from '@synod/checklist/internal';
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import { describeValue, firstViolation, formatFieldPath } from '@synod/trace-validation/internal';
-import * as z from 'zod';
+import { zod } from '@synod/trace-validation/zod/internal';
+import type * as z from 'zod';
 import { type Bits, decodeBits } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
 import { legacyNumbering, type Numbering, translateTally } from './legacy-numbering.js';
@@ -68,6 +69,7 @@ function checkReport(json: unknown, location: Place): StoredReport {
     const message = `coverage: unsupported format version ${describeValue(version)}; expected 1.`;
     throw new InputError('coverage-version', message, location);
   }
+  const reportSchema = createReportSchema();
   const violation = firstViolation(json, reportSchema);
   if (violation === undefined) return reportSchema.parse(json);
   const { issue, actual } = violation;
@@ -127,61 +129,64 @@ type StoredReport = Pick<
   'graph' | 'actions' | 'steps' | 'states' | 'traces' | 'sets' | 'warnings' | 'unchecked'
 >;
 
-const countSchema = z.int('must be an integer').min(0, 'must not be negative');
-const textSchema = z.string('must be a string');
-const textsSchema = z.array(textSchema, 'must be an array of strings');
-const countsSchema = z.object(
-  { total: countSchema, taken: countSchema, perhaps: countSchema },
-  'must be an object with "total", "taken" and "perhaps"',
-);
+function createReportSchema(): z.ZodType<StoredReport> {
+  const z = zod();
+  const countSchema = z.int('must be an integer').min(0, 'must not be negative');
+  const textSchema = z.string('must be a string');
+  const textsSchema = z.array(textSchema, 'must be an array of strings');
+  const countsSchema = z.object(
+    { total: countSchema, taken: countSchema, perhaps: countSchema },
+    'must be an object with "total", "taken" and "perhaps"',
+  );
 
-const setsSchema = z.object(
-  {
-    stepsTaken: textSchema,
-    stepsPerhaps: textSchema,
-    statesTaken: textSchema,
-    statesPerhaps: textSchema,
-    actionsTaken: textsSchema,
-    actionsPerhaps: textsSchema,
-  },
-  'must be an object with six sets',
-);
+  const setsSchema = z.object(
+    {
+      stepsTaken: textSchema,
+      stepsPerhaps: textSchema,
+      statesTaken: textSchema,
+      statesPerhaps: textSchema,
+      actionsTaken: textsSchema,
+      actionsPerhaps: textsSchema,
+    },
+    'must be an object with six sets',
+  );
 
-const verdicts = ['conforms', 'diverges', 'could not tell'] as const;
-const traceSchema = z.object(
-  {
-    files: textsSchema,
-    events: countSchema,
-    verdict: z.literal(verdicts, `must be one of ${verdicts.join(', ')}`),
-    reason: z.exactOptional(textSchema),
-    steps: countSchema,
-    // The number of transitions that this trace was the first to cover.
-    fresh: countSchema,
-    exact: z.boolean('must be true or false'),
-  },
-  'must be an object',
-);
+  const verdicts = ['conforms', 'diverges', 'could not tell'] as const;
+  const traceSchema = z.object(
+    {
+      files: textsSchema,
+      events: countSchema,
+      verdict: z.literal(verdicts, `must be one of ${verdicts.join(', ')}`),
+      reason: z.exactOptional(textSchema),
+      steps: countSchema,
+      // The number of transitions that this trace was the first to cover.
+      fresh: countSchema,
+      exact: z.boolean('must be true or false'),
+    },
+    'must be an object',
+  );
 
-/** A later version may add kinds and waivers. They are kept as they are, because only the status affects the verdict. */
-const uncheckedSchema = z.object(
-  {
-    kind: textSchema,
-    name: textSchema,
-    status: z.literal(['undecided', 'waived'], 'must be undecided or waived'),
-    waiver: z.exactOptional(textSchema),
-    reason: textSchema,
-  },
-  'must be an object',
-) as z.ZodType<Unchecked>;
+  // A later version may add kinds and waivers. They are kept as they are, because only the status affects the verdict.
+  const uncheckedSchema = z.object(
+    {
+      kind: textSchema,
+      name: textSchema,
+      status: z.literal(['undecided', 'waived'], 'must be undecided or waived'),
+      waiver: z.exactOptional(textSchema),
+      reason: textSchema,
+    },
+    'must be an object',
+  ) as z.ZodType<Unchecked>;
 
-/** Unknown fields are allowed. */
-const reportSchema: z.ZodType<StoredReport> = z.object({
-  graph: textSchema,
-  actions: countsSchema,
-  steps: countsSchema,
-  states: countsSchema,
-  traces: z.array(traceSchema, 'must be an array of traces'),
-  sets: setsSchema,
-  warnings: textsSchema,
-  unchecked: z.exactOptional(z.array(uncheckedSchema, 'must be an array of checks')),
-});
+  // Unknown fields are allowed.
+  return z.object({
+    graph: textSchema,
+    actions: countsSchema,
+    steps: countsSchema,
+    states: countsSchema,
+    traces: z.array(traceSchema, 'must be an array of traces'),
+    sets: setsSchema,
+    warnings: textsSchema,
+    unchecked: z.exactOptional(z.array(uncheckedSchema, 'must be an array of checks')),
+  });
+}

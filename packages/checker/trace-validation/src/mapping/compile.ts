@@ -1,7 +1,7 @@
 import { didYouMean } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import { type Json, parseJson } from '@synod/tla';
-import * as z from 'zod';
+import { zod } from '#libraries';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
 import { describeValue, firstViolation, formatFieldPath } from '../read/field-errors.js';
@@ -15,7 +15,7 @@ import { readPartition, withKey } from './partition.js';
 import { type LogLayout, readLayout } from './records.js';
 import type { Condition, Rule } from './rule.js';
 import { readCondition } from './rule.js';
-import { mappingSchema } from './schema.js';
+import { mappingSchema, type PartSchemas } from './schema.js';
 import type { Scope, Template } from './template.js';
 import { compileTemplate, readTable } from './template.js';
 import { readTimeZone, type TimeZone } from './timestamp.js';
@@ -218,15 +218,10 @@ function ruleWithoutEvent(rule: RuleJson, name: string, conditions: readonly Con
 }
 
 /** Templates and conditions are validated when they are compiled. */
-const unchecked = z.unknown();
-const uncheckedSchemas = {
-  name: z.string(),
-  template: unchecked,
-  condition: unchecked,
-  format: unchecked,
-  value: unchecked,
-  observed: unchecked,
-};
+function uncheckedSchemas(): PartSchemas {
+  const any = zod().unknown();
+  return { name: zod().string(), template: any, condition: any, format: any, value: any, observed: any };
+}
 
 const maxDepth = 200;
 
@@ -240,7 +235,7 @@ function checkMapping(json: Json, fail: Fail): MappingFile {
     return fail('the mapping', 'expected an object with "map": 1, "spec" and "lines".');
   }
   if (exceedsDepth(json, maxDepth)) return fail('the mapping', `nested more than ${maxDepth} levels deep.`);
-  const violation = firstViolation(json, mappingSchema(uncheckedSchemas));
+  const violation = firstViolation(json, mappingSchema(uncheckedSchemas()));
   // Return the original, because zod returns a copy.
   if (violation === undefined) return json as unknown as MappingFile;
   const { issue, actual } = violation;

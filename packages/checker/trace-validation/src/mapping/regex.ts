@@ -1,4 +1,4 @@
-import { RE2JS, RE2JSException } from 're2js';
+import { re2js } from '#libraries';
 import { isAscii, lostCharacter, lostCharacterReading } from './characters.js';
 import { Unreadable } from './unreadable.js';
 
@@ -57,7 +57,8 @@ function fromPythonSyntax(source: string): string {
 }
 
 function compileLinear(source: string): Regex['exec'] {
-  let expression: RE2JS;
+  const { RE2JS, RE2JSException } = re2js();
+  let expression: InstanceType<typeof RE2JS>;
   try {
     expression = RE2JS.compile(toRe2Syntax(source));
   } catch (error) {

@@ -1,5 +1,5 @@
-import * as z from 'zod';
-import { zod } from '../read/bundled-zod.js';
+import type * as z from 'zod';
+import { zod } from '#libraries';
 import { stepSchema } from '../read/line-schema.js';
 import { type CommonFields, type MappingFile } from './file.js';
 
@@ -17,17 +17,18 @@ export interface PartSchemas {
 }
 
 const mustBeObject = 'must be an object';
-const comment = z.unknown().optional().describe('A free-form comment. Ignored.');
+const comment = (): z.ZodType => zod().unknown().optional().describe('A free-form comment. Ignored.');
 
 /** The schema of a mapping file. */
 export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
+  const z = zod();
   const { template, value, observed } = parts;
   const common = commonFields(template);
   return z
     .strictObject({
       map: z.literal(1, 'must be 1').describe('The format version.'),
       $schema: z.unknown().optional().describe('The location of this schema, for editors.'),
-      comment,
+      comment: comment(),
       spec: z.string('must be a string').describe('The TLA+ module that the trace should conform to.'),
       constants: z
         .record(z.string(), value, mustBeObject)
@@ -52,7 +53,7 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .enum(['total', 'clock', 'causal', 'interval'], 'must be "total", "clock", "causal" or "interval"')
         .optional()
         .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
-      ...partitionFields,
+      ...partitionFields(),
       ...layoutFields(parts.format),
       orderBy: template
         .optional()
@@ -86,6 +87,7 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
 }
 
 function strictnessFields() {
+  const z = zod();
   return {
     otherLines: z
       .enum(['count', 'refuse', 'ignore'], 'must be "count", "refuse" or "ignore"')
@@ -101,9 +103,10 @@ function strictnessFields() {
 }
 
 function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typeof commonFields>) {
+  const z = zod();
   return z
     .strictObject({
-      comment,
+      comment: comment(),
       when: z
         .record(z.string(), condition, mustBeObject)
         .optional()
@@ -125,7 +128,7 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
         .describe(
           "The action's parameters: an object keyed by name, or an array of all parameters in order.",
         ),
-      step: stepSchema(zod()),
+      step: stepSchema(z),
       ...common,
     })
     .meta({
@@ -137,23 +140,27 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
 const mustBePaths = 'must be a path or a non-empty array of paths';
 const mustBePositive = 'must be a positive integer';
 
-const partitionFields = {
-  partitionBy: z
-    .union([z.string(), z.array(z.string()).min(1, mustBePaths)], mustBePaths)
-    .optional()
-    .describe(
-      "The path of a key, or a list of paths. Each key's events are validated as a run of their own.",
-    ),
-  maxOpenInstances: z
-    .int(mustBePositive)
-    .min(1, mustBePositive)
-    .optional()
-    .describe(
-      'With "partitionBy": the result is inconclusive if more instances are open at once. Default: 1,000,000.',
-    ),
-};
+function partitionFields() {
+  const z = zod();
+  return {
+    partitionBy: z
+      .union([z.string(), z.array(z.string()).min(1, mustBePaths)], mustBePaths)
+      .optional()
+      .describe(
+        "The path of a key, or a list of paths. Each key's events are validated as a run of their own.",
+      ),
+    maxOpenInstances: z
+      .int(mustBePositive)
+      .min(1, mustBePositive)
+      .optional()
+      .describe(
+        'With "partitionBy": the result is inconclusive if more instances are open at once. Default: 1,000,000.',
+      ),
+  };
+}
 
 function layoutFields(format: z.ZodType) {
+  const z = zod();
   const text = z.string('must be a string').optional();
   return {
     format: format.optional().describe('The format of the lines. Default: "json".'),

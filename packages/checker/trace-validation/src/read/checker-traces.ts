@@ -9,7 +9,8 @@ import {
   type TlaValue,
   type TraceStep,
 } from '@synod/tla';
-import * as z from 'zod';
+import type * as z from 'zod';
+import { zod } from '#libraries';
 import { readCompleteValue } from '../pattern/read.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { checkFields } from './check-fields.js';
@@ -132,24 +133,27 @@ function moduleOf({ '#meta': meta }: ItfFile): string | undefined {
   return name === undefined || name.startsWith('MC') ? undefined : name;
 }
 
-const nameSchema = z.string('must be a string').min(1, 'must not be empty');
 /** The structure of an ITF file. Values are not checked here. */
-const schema = z.looseObject(
-  {
-    // Quint lists some variables twice.
-    vars: z.array(nameSchema, 'must be an array of names').min(1, 'must not be empty'),
-    // Constants, whose values are in the first state.
-    params: z.array(nameSchema, 'must be an array of names').optional(),
-    states: z
-      .array(z.record(z.string(), z.unknown(), 'must be an object'), 'must be an array of states')
-      .min(1, 'must not be empty'),
-    // For a lasso: the index of the state that follows the last one.
-    loop: z.int('must be the index of a state').min(0, 'must be the index of a state').optional(),
-  },
-  'must be an object',
-);
+function itfSchema() {
+  const z = zod();
+  const nameSchema = z.string('must be a string').min(1, 'must not be empty');
+  return z.looseObject(
+    {
+      // Quint lists some variables twice.
+      vars: z.array(nameSchema, 'must be an array of names').min(1, 'must not be empty'),
+      // Constants, whose values are in the first state.
+      params: z.array(nameSchema, 'must be an array of names').optional(),
+      states: z
+        .array(z.record(z.string(), z.unknown(), 'must be an object'), 'must be an array of states')
+        .min(1, 'must not be empty'),
+      // For a lasso: the index of the state that follows the last one.
+      loop: z.int('must be the index of a state').min(0, 'must be the index of a state').optional(),
+    },
+    'must be an object',
+  );
+}
 
-type ItfFile = z.infer<typeof schema>;
+type ItfFile = z.infer<ReturnType<typeof itfSchema>>;
 
 /**
  * Parses an ITF file and checks its structure.
@@ -157,7 +161,7 @@ type ItfFile = z.infer<typeof schema>;
  * @throws InputError that names the invalid field
  */
 function readItfFile(text: string, place: Place): ItfFile {
-  const file = checkFields(parse(text, place), schema, { subject: 'the trace', knownFields: [], place });
+  const file = checkFields(parse(text, place), itfSchema(), { subject: 'the trace', knownFields: [], place });
   if (file.loop === undefined || file.loop < file.states.length) return file;
   const message = `loop must be a state index below ${file.states.length}, but is ${file.loop}.`;
   throw new InputError('trace-field', message, place);

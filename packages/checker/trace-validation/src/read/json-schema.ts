@@ -1,11 +1,12 @@
 import type { Json } from '@synod/tla';
-import * as z from 'zod';
+import { zod } from '#libraries';
 import { eventSchema, headerSchema } from './line-schema.js';
-import { completeValue, observedValue } from './value-schema.js';
+import { valueSchemas } from './value-schema.js';
 
 /** The JSON Schema for the lines of a trace, version 1, as published in `docs/trace.schema.json`. */
 export function traceSchema(): Json {
-  const values = { complete: completeValue, observed: observedValue };
+  const z = zod();
+  const values = valueSchemas();
   const line = z.union([headerSchema(z, values), eventSchema(z, values)]).meta({
     title: 'Synod execution trace, version 1',
     description:

@@ -1,5 +1,6 @@
 import type { TraceOrder } from '@synod/state-space/internal';
 import type * as z from 'zod';
+import type { Zod } from '../bundled-libraries.js';
 
 // The trace format, version 1 (docs/reference/trace-format.md). Both the parser and the published JSON Schema use these schemas.
 
@@ -37,16 +38,10 @@ interface ValuesByName {
 }
 
 /** The schemas for complete values (constants) and partial ones (observations). */
-interface ValueSchemas {
+export interface ValueSchemas {
   readonly complete: z.ZodType;
   readonly observed: z.ZodType;
 }
-
-/** The parts of zod used here. zod is loaded only when a schema is needed. */
-export type Zod = Pick<
-  typeof z,
-  'array' | 'enum' | 'int' | 'literal' | 'number' | 'record' | 'strictObject' | 'string' | 'union' | 'unknown'
->;
 
 /** The field schemas that headers and events share. */
 function sharedFields(z: Zod) {

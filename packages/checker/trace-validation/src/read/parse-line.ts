@@ -1,6 +1,6 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
-import { zod } from '#zod';
+import { zod } from '#libraries';
 import { isMidRun } from '../events.js';
 import { isComparable, keepingAnyJson, takesAnyJson } from '../pattern/any-json.js';
 import { type PatternReader, readCompleteValue } from '../pattern/read.js';
