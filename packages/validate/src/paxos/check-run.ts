@@ -18,7 +18,7 @@ import { History } from './history.js';
 import { placeText } from './line-text.js';
 import type { Line } from './lines.js';
 import { LineMatcher, type MatcherSettings, type Violation } from './matcher.js';
-import { type Lane, type Merge, merge, nodeLanes, recordedLanes } from './merge.js';
+import { type Lane, type Merge, merge, mergeAllowingLuck, nodeLanes, recordedLanes } from './merge.js';
 import { failedPass } from './passes.js';
 import { type OpenedRun, rejection } from './rejection.js';
 import { divergenceReport } from './report.js';
@@ -88,8 +88,7 @@ function checkLines(
   options: PaxosOptions,
 ): TraceReport {
   lines.assertAcceptorsListed();
-  const match: OpenedRun['match'] = (order, excused) =>
-    merge(lines, order, new LineMatcher(lines, { ...options, allowsLuck: true }), excused);
+  const match: OpenedRun['match'] = (order, excused) => mergeAllowingLuck(lines, order, options, excused);
   const lanes = lines.isUnordered ? nodeLanes(lines) : recordedLanes(trace, lines);
   const attempt = (settings: MatcherSettings): Merge =>
     (trace.header.order === 'causal' ? failedPass(lines, lanes, settings) : undefined) ??

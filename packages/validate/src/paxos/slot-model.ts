@@ -62,8 +62,9 @@ export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache)
   return (own) => {
     if (models.size > 32) models.clear();
     const constants = { ...config.constants, ...own };
+    // The engine's own memoization would not be used, and takes a third of the compilation.
     const compile = (): OpenedEngine =>
-      compiledEngine(openedModule(root, modules, { ...config, constants }), file, false);
+      compiledEngine(openedModule(root, modules, { ...config, constants }), file, false, { memo: false });
     return getOrCreate(models, key(own), () => new SlotModel(compile()));
   };
 }
