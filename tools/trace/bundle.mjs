@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { builtinModules } from 'node:module';
 import { basename, join, relative, resolve } from 'node:path';
 import { build } from 'esbuild';
-import { withConstantBindings } from './bundle-constants.mjs';
 import { createImportRewriter } from './bundle-imports.mjs';
+import { toScripts } from './bundle-scripts.mjs';
 import { createUrlRewriter } from './bundle-urls.mjs';
 
 const workspace = resolve(import.meta.dirname, '../..');
@@ -29,32 +29,52 @@ const entries = {
   'load-program': 'packages/checker/compiler/dist/load-program.js',
 };
 
-/** Matches the chunks that have the inner loops of a search, by the comment that esbuild puts before each module. */
-const hotCode =
-  /^\/\/ packages\/checker\/(?:liveness|compiler\/dist\/(?:values|builtins|memo|search|walks))\//m;
-
-const { outputFiles } = await build({
+const options = {
   absWorkingDir: workspace,
-  entryPoints: Object.entries(entries).map(([out, file]) => ({ in: file, out })),
   outdir: bundle,
   write: false,
   bundle: true,
-  splitting: true,
-  format: 'esm',
   platform: 'node',
+  // Resolve as Node does, without the `module` condition.
+  conditions: [],
   target: 'node20.19',
   logLevel: 'warning',
+};
+const { outputFiles, metafile } = await build({
+  ...options,
+  entryPoints: Object.entries(entries).map(([out, file]) => ({ in: file, out })),
+  entryNames: '[name]-[hash]',
+  format: 'esm',
+  splitting: true,
+  metafile: true,
   plugins: [{ name: 'synod', setup }],
 });
+const files = toScripts(new Map(outputFiles.map(({ path, text }) => [`./${basename(path)}`, text])));
+// Node starts a module, which loads the entry point's script. The loader starts faster as CommonJS.
+const load = "process.getBuiltinModule('node:module').createRequire(import.meta.url)('./load.cjs').load";
+for (const [path, { entryPoint, exports }] of Object.entries(metafile.outputs)) {
+  const name = Object.keys(entries).find((candidate) => entries[candidate] === entryPoint);
+  if (name !== undefined)
+    files.set(
+      `./${name}.js`,
+      `export const { ${exports.join(', ')} } = await ${load}('./${basename(path)}');\n`,
+    );
+}
+const loader = await build({
+  ...options,
+  entryPoints: ['tools/trace/dist/loader/load.js'],
+  format: 'cjs',
+  define: { 'import.meta.url': '$url' },
+  banner: { js: "'use strict';\nconst $url = require('node:url').pathToFileURL(__filename).href;" },
+});
+files.set('./load.cjs', loader.outputFiles[0].text);
 mkdirSync(bundle, { recursive: true });
-const chunks = outputFiles.map(({ path, text }) => [`./${basename(path)}`, text]);
-const optimized = withConstantBindings(new Map(chunks.filter(([, code]) => hotCode.test(code))));
-for (const [name, code] of chunks) writeFileSync(join(bundle, name), optimized.get(name) ?? code);
+for (const [name, code] of files) writeFileSync(join(bundle, name), code);
 // The root package ships only `dist`, so its binary is this copy of the launcher.
 const launcher = readFileSync(join(import.meta.dirname, 'synod.cjs'), 'utf8');
 writeFileSync(join(bundle, 'synod.cjs'), launcher.replace('./dist/bundle/', './'), { mode: 0o755 });
-const written = new Set(['synod.cjs', ...outputFiles.map(({ path }) => basename(path))]);
-for (const name of readdirSync(bundle)) if (!written.has(name)) rmSync(join(bundle, name));
+for (const name of readdirSync(bundle))
+  if (name !== 'synod.cjs' && !files.has(`./${name}`)) rmSync(join(bundle, name));
 
 /** The esbuild hooks that resolve and load modules. */
 function setup({ onResolve, onLoad, resolve: resolveImport }) {
@@ -68,6 +88,7 @@ function setup({ onResolve, onLoad, resolve: resolveImport }) {
     const text = `${relative(workspace, importer)} imports ${name}: add it to the dependencies of tools/trace/package.json`;
     return { errors: [{ text }] };
   });
+  onResolve({ filter: /\/loader\/load\.js$/ }, () => ({ path: './load.cjs', external: true }));
   const rewriteUrls = createUrlRewriter({ workspace, bundle, entries, dependencies });
   onLoad({ filter: /\.js$/, namespace: 'file' }, async ({ path }) => ({
     contents: await rewriteImports(rewriteUrls(readFileSync(path, 'utf8'), path), path),

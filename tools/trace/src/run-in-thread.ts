@@ -2,6 +2,7 @@ import { constants } from 'node:os';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { type EarlyFinding, isGitHub, reportRequest } from './checker/reports/request.js';
 import type { Dispatch } from './dispatch-check.js';
+import { saveCompiledCode } from './loader/load.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 import { onStopRequest, stopEvent } from './terminal/stop-request.js';
 import { notifySupervisor } from './terminal/supervisor.js';
@@ -44,6 +45,8 @@ export function runInThread(dispatch?: Dispatch): Promise<number> {
     stdout: true,
     stderr: true,
   });
+  // The command may change V8's flags, and this thread is idle now.
+  saveCompiledCode();
   const removers = new Map<ForwardedSignal, () => void>();
   let hasPrintedJson = false;
   let failure: { readonly error: unknown } | undefined;

@@ -11,10 +11,9 @@ function staticImports(file: string): ReadonlySet<string> {
   const visit = (name: string): void => {
     if (visited.has(name)) return;
     visited.add(name);
-    if (!name.startsWith('./')) return;
+    if (!name.endsWith('.js')) return;
     const text = readFileSync(join(dir, name), 'utf8');
-    for (const [, from = ''] of text.matchAll(/^(?:import|export|\})[^;]*? ?["']([^"']+)["'];$/gm))
-      visit(from);
+    for (const [, from = ''] of text.matchAll(/^const .* = await \$import\("(.*)"\);$/gm)) visit(from);
   };
   visit(`./${file}`);
   return visited;
@@ -37,14 +36,14 @@ describe('the CLI bundle', () => {
     ].map(chunkContaining)) {
       const loaded = staticImports(name);
       expect(loaded).toContain('node:fs');
-      expect([...loaded].filter((from) => /^(?:zod|acorn|pino|@synod\/)/.test(from))).toEqual([]);
+      expect([...loaded].filter((from) => /^(?:zod|re2js|acorn|pino|@synod\/)/.test(from))).toEqual([]);
     }
     expect(staticImports(chunkContaining('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
   it('does not load the TypeScript specifications or the liveness checker to validate a trace', () => {
     const chunks = [...staticImports(chunkContaining('checker/validate/handler'))].filter((name) =>
-      name.startsWith('./'),
+      name.endsWith('.js'),
     );
     const text = chunks.map((name) => readFileSync(join(dir, name), 'utf8')).join('');
     const modules = text.match(/^\/\/ packages\/.*/gm);
@@ -60,7 +59,7 @@ describe('the CLI bundle', () => {
     const loadsProver = (file: string): boolean =>
       [...staticImports(chunkContaining(file))].some(
         (name) =>
-          name.startsWith('./') &&
+          name.endsWith('.js') &&
           readFileSync(join(dir, name), 'utf8').includes('// packages/checker/prover/'),
       );
     const files = ['run', 'checker/explore/handler', 'checker/prove/command', 'checker/prove/handler'];

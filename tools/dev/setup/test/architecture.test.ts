@@ -196,8 +196,9 @@ describe.each<[string, Record<string, string>]>([
     'tools/trace',
     {
       terminal: '',
+      loader: '',
       usage: 'terminal command-table.ts program.ts',
-      checker: 'terminal command-table.ts supervise.ts',
+      checker: 'terminal loader command-table.ts supervise.ts',
       paxos: 'terminal checker',
       cluster: 'terminal checker',
       selfcheck: 'terminal checker',

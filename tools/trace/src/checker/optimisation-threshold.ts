@@ -1,10 +1,12 @@
+import { setV8Flags } from '../loader/load.js';
+
 /**
  * Sets V8's optimisation threshold to about seven times its default. The threshold counts executed bytecode in Node 20,
  * and invocations in later versions.
  */
-const thresholdFlag = process.versions.node.startsWith('20.')
-  ? '--interrupt-budget=500000'
-  : '--invocation-count-for-turbofan=20000';
+const threshold = process.versions.node.startsWith('20.')
+  ? { 'interrupt-budget': 500_000 }
+  : { 'invocation-count-for-turbofan': 20_000 };
 
 /**
  * Raises V8's optimisation threshold and reduces inlining. Commands such as `check` and `validate` run many functions,
@@ -12,10 +14,7 @@ const thresholdFlag = process.versions.node.startsWith('20.')
  * The flags affect the whole process, so call this before starting workers.
  */
 export function raiseOptimisationThreshold(): void {
-  // A static import would load the module on the main thread of every command.
-  const { setFlagsFromString } = process.getBuiltinModule('node:v8');
-  setFlagsFromString(thresholdFlag);
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
+  setV8Flags({ ...threshold, 'max-inlined-bytecode-size-cumulative': 300 });
 }
 
 /**
@@ -23,7 +22,5 @@ export function raiseOptimisationThreshold(): void {
  * live size, and takes the first events, which are all kept, as a sign that later ones belong in the old generation.
  */
 export function tuneHeapForStreaming(): void {
-  const { setFlagsFromString } = process.getBuiltinModule('node:v8');
-  setFlagsFromString('--heap-growing-percent=120');
-  setFlagsFromString('--no-allocation-site-pretenuring');
+  setV8Flags({ 'heap-growing-percent': 120, 'allocation-site-pretenuring': false });
 }

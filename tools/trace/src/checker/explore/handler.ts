@@ -6,6 +6,7 @@ import { thousands } from '@synod/tla';
 import { exitCodeOf } from '../../terminal/conclusion.js';
 import { terminalProgress } from '../../terminal/progress.js';
 import { notifySupervisor } from '../../terminal/supervisor.js';
+import { raiseOptimisationThreshold } from '../optimisation-threshold.js';
 import { publishResult } from '../reports/publish.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
 import { limitHeapGrowth } from './heap-growth.js';
@@ -84,6 +85,8 @@ export function checkInTerminal(
       onDownload: (text) => console.error(`synod: ${text}`),
       async aroundSearch(search) {
         const removeHandler = await onceSigint(abort);
+        // Not earlier, because the thread that waits for SIGINT would start more slowly.
+        raiseOptimisationThreshold();
         try {
           return await search(abort);
         } finally {

@@ -1,3 +1,5 @@
+import { setV8Flags } from '../../loader/load.js';
+
 /** Changing a V8 flag makes later threads start more slowly, and a short search has little to free. */
 const delayMs = 2000;
 
@@ -6,7 +8,5 @@ const delayMs = 2000;
  * flag affects the whole process, so the library does not set it.
  */
 export function limitHeapGrowth(): void {
-  setTimeout(() => {
-    process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=40');
-  }, delayMs).unref();
+  setTimeout(() => setV8Flags({ 'heap-growing-percent': 40 }), delayMs).unref();
 }

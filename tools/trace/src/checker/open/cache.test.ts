@@ -13,7 +13,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ModelEntry, openProject, type Project } from '@synod/models/internal';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type CacheableSide, cachePath, evictLeastRecentlyUsed, readCache, writeCache } from './cache.js';
+import { evictLeastRecentlyUsed } from '../../loader/eviction.js';
+import { type CacheableSide, cachePath, readCache, writeCache } from './cache.js';
 
 let dir = '';
 beforeEach(() => {

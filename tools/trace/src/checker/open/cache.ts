@@ -1,15 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import {
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  unlink,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, unlink, utimesSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,6 +7,7 @@ import { deserialize, serialize } from 'node:v8';
 import type { ResultCache, Side } from '@synod/conformance/internal';
 import type { ModelEntry, Project } from '@synod/models/internal';
 import { cacheDirectory } from '@synod/tlc';
+import { evictLeastRecentlyUsed } from '../../loader/eviction.js';
 
 /**
  * A side of a state graph comparison whose result can be cached: TLC's export (`expected`) or the compiled specification
@@ -145,18 +136,4 @@ export function writeCache(file: string, data: unknown): void {
 
 function sha256(bytes: Uint8Array): Buffer {
   return createHash('sha256').update(bytes).digest();
-}
-
-/** Deletes the least recently used files in a directory until at most `maxBytes` remain. */
-export function evictLeastRecentlyUsed(dir: string, maxBytes: number): void {
-  const files = readdirSync(dir).map((name) => {
-    const file = join(dir, name);
-    const { size, mtimeMs } = statSync(file);
-    return { file, size, mtimeMs };
-  });
-  let totalBytes = 0;
-  for (const { file, size } of files.toSorted((a, b) => b.mtimeMs - a.mtimeMs)) {
-    totalBytes += size;
-    if (totalBytes > maxBytes) rmSync(file, { force: true });
-  }
 }
