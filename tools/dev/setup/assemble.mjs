@@ -14,8 +14,12 @@ import {
 import { basename, dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { writeApiPages } from './api-pages.mjs';
+import { bundlePackage } from './bundle-library.mjs';
 import { externalDependencies, publishedPackages, recommendedEntries } from './packages.mjs';
 import { isAssembled, markAssembled } from './stamps.mjs';
+
+/** `synod mutants` patches the compiled files of these packages and of the transcriptions, so they are not bundled. */
+const patchedPackages = ['replica', 'roles', 'services'];
 
 /** Writes dist/ from the build output, unless it is up to date. */
 export async function assemble(root) {
@@ -31,15 +35,19 @@ export async function assemble(root) {
     const name = basename(dir);
     const hasSourceMaps = packagesWithMaps.has(name);
     const types = reachableDeclarations(join(root, dir), manifest);
-    for (const file of publishedFiles(join(root, dir, 'dist'), hasSourceMaps)) {
+    const files = publishedFiles(join(root, dir, 'dist'), hasSourceMaps);
+    const isBundled = !hasSourceMaps && !patchedPackages.includes(name);
+    const modules = files.filter((file) => isBundled && file.endsWith('.js') && !file.startsWith('bundle/'));
+    const bundled = new Map(await bundlePackage(root, { dir, manifest }, modules));
+    for (const file of [...files.filter((path) => !modules.includes(path)), ...bundled.keys()]) {
       if (file.endsWith('.d.ts') && !types.has(join(root, dir, 'dist', file))) continue;
       const from = join(root, dir, 'dist', file);
       const to = join(staged, name, 'dist', file);
       mkdirSync(dirname(to), { recursive: true });
-      const isText = /\.(?:[cm]?js|d\.ts|map)$/.test(file);
-      if (isText)
-        writeFileSync(to, relocate(readFileSync(from, 'utf8'), { file, dir, manifests, hasSourceMaps }));
-      else copyFileSync(from, to);
+      if (/\.(?:[cm]?js|d\.ts|map)$/.test(file)) {
+        const text = bundled.get(file) ?? readFileSync(from, 'utf8');
+        writeFileSync(to, relocate(text, { file, dir, manifests, hasSourceMaps }));
+      } else copyFileSync(from, to);
     }
     const library = join(root, dir, 'library');
     if (existsSync(library)) cpSync(library, join(staged, name, 'library'), { recursive: true });
