@@ -31,9 +31,11 @@ export function resultTable(results: readonly BenchmarkResult[]): string {
   return tableWithGoals(head, rows);
 }
 
-/** The goals of trace validation are about CPU time, so its table has more columns. */
+/** Some goals are about CPU time, so their table has more columns. */
 function resultGrid(results: readonly BenchmarkResult[]): { head: Cells; rows: readonly ResultRow[] } {
-  const hasCpu = results.some(({ benchmark }) => ['validate', 'concurrent'].includes(benchmark.group));
+  const hasCpu = results.some(({ benchmark }) =>
+    ['small', 'validate', 'concurrent'].includes(benchmark.group),
+  );
   return {
     head: hasCpu ? [...headings, 'CPU (s)', 'Baseline CPU (s)', 'Baseline RSS'] : headings,
     rows: results.map((result) => resultRow(result, hasCpu)),

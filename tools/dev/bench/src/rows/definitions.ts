@@ -10,6 +10,7 @@ import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import { reducerBenchmark } from './reducer.js';
 import type { BenchContext, Benchmark, Group } from './row.js';
+import { smallBenchmarks } from './small-commands.js';
 import { tlcBatchBenchmarks } from './tlc-batches.js';
 import { validateBenchmarks } from './validate.js';
 import {
@@ -30,6 +31,7 @@ export async function createBenchmarks(
   const factories: Readonly<Record<Group, () => Promise<readonly Benchmark[]>>> = {
     explore: () => exploreBenchmarks(bench, withLarge),
     check: () => Promise.resolve(checkBenchmarks(bench)),
+    small: () => Promise.resolve(smallBenchmarks(bench)),
     read: () => exportReadingBenchmarks(bench),
     validate: () =>
       Promise.resolve([

@@ -33,6 +33,7 @@ export interface Benchmark {
 export const groups = [
   'explore',
   'check',
+  'small',
   'read',
   'validate',
   'concurrent',
