@@ -1,11 +1,5 @@
 import { join } from 'node:path';
-import {
-  type Constants,
-  instantiate,
-  type StateFilter,
-  type TransitionSystem,
-  withInitialPredicate,
-} from '@synod/spec';
+import { type Constants, instantiate, type TransitionSystem, withInitialPredicate } from '@synod/spec';
 import { type Config, InputError, key, parseConfig } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { folderOf, type ModelEntry, type Project } from './project.js';
@@ -30,21 +24,19 @@ export interface Model {
  * Reads a model's cfg file and instantiates the transcription with its constants.
  *
  * @param transcription defaults to the transcription of the model's module
- * @param pick selects the initial states of a model with `INIT Inv`
  * @throws InputError if the cfg cannot be read, or its constants do not fit the specification
  */
 export async function openModel(
   project: Project,
   entry: ModelEntry,
   transcription: TranscriptionSource = transcriptionOf(entry.module),
-  pick?: StateFilter,
 ): Promise<Model> {
   const { file, text } = await readCfg(project, entry);
   return withErrorFile(file, () => {
     const config = parseConfig(text, file);
     const constants = constantsOf(config);
     const system = instantiate(transcription.specification, constants);
-    return { entry, constants, transcription, ...applyConfig(system, config, pick) };
+    return { entry, constants, transcription, ...applyConfig(system, config) };
   });
 }
 
@@ -102,7 +94,6 @@ export function constantsOf({ constants, substitutions }: Config): Constants {
 function applyConfig(
   system: TransitionSystem,
   { init = 'Init', next = 'Next', invariants, places }: Config,
-  pick: StateFilter | undefined,
 ): Pick<Model, 'system' | 'hasCustomInit' | 'hasTransitions'> {
   if (next !== 'Next' && next !== 'NoStep') {
     throw new InputError(
@@ -112,7 +103,7 @@ function applyConfig(
     );
   }
   const hasCustomInit = init !== 'Init';
-  const withInit = hasCustomInit ? withInitialPredicate(system, init, next === 'Next', pick) : system;
+  const withInit = hasCustomInit ? withInitialPredicate(system, init, next === 'Next') : system;
   // A cfg file cannot name a theorem, so the model's module defines an alias with the suffix `Holds`. Strip the suffix.
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));

@@ -173,9 +173,6 @@ export {
   // Explores the TypeScript specification.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   exploreTypeScript as lookAtCode,
-  // Filters states by a predicate that is memoized by read set.
-  /** @deprecated Call `withInitialPredicate` from `@synod/spec` without its `filter` argument. */
-  filterMemoized as pickByReads,
   /** @deprecated Use `TranscriptionReport`. */
   type GraphCertificate,
   /** @deprecated Use `TranscriptionReport`. */
@@ -331,3 +328,7 @@ export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   unpackTypeScriptResult as unpackCode,
 } from './legacy/packed-results.js';
+export {
+  /** @deprecated Call `withInitialPredicate` from `@synod/spec` without its `filter` argument. */
+  pickByReads,
+} from './legacy/pick-by-reads.js';

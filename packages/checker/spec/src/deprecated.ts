@@ -1,11 +1,19 @@
 // Exports of earlier releases, kept for compatibility.
 
 export {
-  /** @deprecated Renamed to `PredicateMemoizer`. */
+  /** @deprecated Synod memoizes no predicates; call them directly. */
+  answer,
+  /** @deprecated Use the predicate itself: Synod does not memoize it. */
+  operator,
+  /** @deprecated Synod memoizes no predicates; call them directly. */
+  type PredicateMemoizer,
+  /** @deprecated Synod memoizes no predicates; call them directly. */
   type PredicateMemoizer as Answering,
-  /** @deprecated Renamed to `PurePredicate`. */
+  /** @deprecated Write the type of the predicate. */
+  type PurePredicate,
+  /** @deprecated Write the type of the predicate. */
   type PurePredicate as Truth,
-} from './memoized-operator.js';
+} from './legacy/memoized-operator.js';
 export {
   /** @deprecated Renamed to `createSccFinder`. */
   createSccFinder as splitter,

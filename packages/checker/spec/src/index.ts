@@ -8,7 +8,6 @@ export * from './constants.js';
 export * from './deprecated.js';
 export { type Exploration, type ExploreOptions, explore } from './explore.js';
 export { instantiate } from './instantiate.js';
-export * from './memoized-operator.js';
 export { randomNumbers } from './random.js';
 export { type Components, countComponents, createSccFinder, type SccFinder } from './scc.js';
 export { depth, type Paths, shortestPaths } from './shortest-paths.js';

@@ -1,5 +1,4 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { operator } from '@synod/spec';
 import { at, difference, exists, filter, forAll, map, set, type TlaSet } from '@synod/tla';
 import type { Ballot, Quorum } from '@synod/voting';
 import type { Command } from '../Log/index.js';
@@ -13,10 +12,10 @@ export function Promises(state: Sent, b: Ballot, Q: Quorum): TlaSet<Message1b> {
 }
 
 /** Every member of Q has promised ballot b. @spec MultiPaxos!Answered */
-export const Answered: Predicate<Sent, [b: Ballot, Q: Quorum]> = operator((_, state, b, Q) => {
+export const Answered: Predicate<Sent, [b: Ballot, Q: Quorum]> = (_, state, b, Q) => {
   return forAll(Q, (a) =>                                                   // \A a \in Q :
     exists(Promises(state, b, Q), (m) => m.acc === a));                     //    \E m \in Promises(b, Q) : m.acc = a
-});
+};
 
 /** The last votes for slot s that members of Q have reported in ballot b. @spec MultiPaxos!Reported */
 export function Reported(k: Constants, state: Sent, b: Ballot, Q: Quorum, s: Slot): TlaSet<Vote> {
@@ -32,7 +31,7 @@ export function Allows(k: Constants, state: Sent, b: Ballot, Q: Quorum, s: Slot,
 }
 
 /** The leader of b has proposed a command for slot s. @spec MultiPaxos!Named */
-export const Named: Predicate<Sent, [b: Ballot, s: Slot]> = operator((_, state, b, s) => {
+export const Named: Predicate<Sent, [b: Ballot, s: Slot]> = (_, state, b, s) => {
   return exists(state.msgs, (m) =>                                          // \E m \in msgs :
     m.type === '2a' && m.bal === b && m.slot === s);                        //    m.type = "2a" /\ m.bal = b /\ m.slot = s
-});
+};

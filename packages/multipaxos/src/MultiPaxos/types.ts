@@ -1,5 +1,4 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { operator } from '@synod/spec';
 import { forAll, isFunctionOn } from '@synod/tla';
 import type { Constants, Message, Predicate, Vote } from './state.js';
 
@@ -29,10 +28,10 @@ export function isMessage(k: Constants, m: Message): boolean {
 }
 
 /** @spec MultiPaxos!TypeOK */
-export const TypeOK: Predicate = operator((k, state) => {
+export const TypeOK: Predicate = (k, state) => {
   return isFunctionOn(state.maxBal, k.Acceptor, (b) =>                      // /\ maxBal \in [Acceptor ->
       k.Ballot.has(b) || b === -1)                                          //       Ballot \cup {-1}]
     && isFunctionOn(state.accepted, k.Acceptor, (f) =>                      // /\ accepted \in [Acceptor ->
       isFunctionOn(f, k.Slot, (vote) => isVote(k, vote)))                   //       [Slot -> Vote]]
     && forAll(state.msgs, (m) => isMessage(k, m));                          // /\ msgs \subseteq Message
-});
+};

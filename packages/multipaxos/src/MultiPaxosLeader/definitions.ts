@@ -1,5 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { operator, type Step, steps } from '@synod/spec';
+import { type Step, steps } from '@synod/spec';
 import { exists, forAll, range } from '@synod/tla';
 import type { Ballot, Quorum } from '@synod/voting';
 import type { Command } from '../Log/index.js';
@@ -14,10 +14,10 @@ export function NoopAssumption(k: Constants): boolean {
 }
 
 /** A member of Q has reported a vote in a slot after s. @spec MultiPaxosLeader!Gap */
-export const Gap: Predicate<State, [b: Ballot, Q: Quorum, s: Slot]> = operator((k, state, b, Q, s) => {
+export const Gap: Predicate<State, [b: Ballot, Q: Quorum, s: Slot]> = (k, state, b, Q, s) => {
   return exists(k.Slot, (t) =>                                              // \E t \in Slot :
     t > s && Reported(k, state, b, Q, t).size !== 0);                       //    t > s /\ Reported(b, Q, t) # {}
-});
+};
 
 /** @spec MultiPaxosLeader!InOrder */
 export function InOrder(k: Constants, state: State, b: Ballot, Q: Quorum, s: Slot, v: Command): boolean {

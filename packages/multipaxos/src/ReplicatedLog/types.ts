@@ -1,5 +1,4 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { operator } from '@synod/spec';
 import { forAll, isFunctionOn } from '@synod/tla';
 import { type Command, isMessage as isPaxosMessage, isVote } from '../MultiPaxos/index.js';
 import type { Constants, Message, Predicate } from './state.js';
@@ -24,7 +23,7 @@ export function isMessage(k: Constants, m: Message): boolean {
 }
 
 /** @spec ReplicatedLog!TypeOK */
-export const TypeOK: Predicate = operator((k, state) => {
+export const TypeOK: Predicate = (k, state) => {
   return isFunctionOn(state.maxBal, k.Acceptor, (b) =>                      // /\ maxBal \in [Acceptor ->
       k.Ballot.has(b) || b === -1)                                          //       Ballot \cup {-1}]
     && isFunctionOn(state.accepted, k.Acceptor, (f) =>                      // /\ accepted \in [Acceptor ->
@@ -33,4 +32,4 @@ export const TypeOK: Predicate = operator((k, state) => {
     && isFunctionOn(state.base, k.Acceptor, (s) =>                          // /\ base \in [Acceptor ->
       s === 0 || k.Slot.has(s))                                             //       {0} \cup Slot]
     && forAll(state.msgs, (m) => isMessage(k, m));                          // /\ msgs \subseteq Message
-});
+};

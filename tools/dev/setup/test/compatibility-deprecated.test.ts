@@ -1,8 +1,11 @@
 // `npm run lint` checks the types in this file.
+// oxlint-disable typescript/no-deprecated -- these are the names under test
 import type { CompiledModel, Engine, ModelPrograms } from '@synod/compiler';
+import { pickByReads } from '@synod/conformance';
 import { formals, type LogEvent } from '@synod/multipaxos';
 import { type Result, witnesses } from '@synod/mutants';
 import type { TcpTransport } from '@synod/runtime';
+import { answer, operator, type PredicateMemoizer, type TransitionSystem } from '@synod/spec';
 import { expect, expectTypeOf, it } from 'vitest';
 
 it('LogEvent has the action Install', () => {
@@ -42,4 +45,16 @@ it('a mutant witness keeps its call, state and test fields', () => {
     'Inv: two values are chosen',
   ]);
   expect(witnesses.map(({ exported }) => exported)).toContain('LogByOne');
+});
+
+it('operator evaluates its predicate, unless the state supplies the result', () => {
+  const isAbove = operator((k: number, s: { x: number }, margin: number) => s.x > k + margin);
+  const memoizer: PredicateMemoizer = { [answer]: () => true };
+  expect([isAbove(1, { x: 3 }, 1), isAbove(1, { x: 3 }, 2)]).toEqual([true, false]);
+  expect(isAbove(1, { x: 3, ...memoizer }, 2)).toBe(true);
+});
+
+it('pickByReads filters states in order', () => {
+  const system = {} as TransitionSystem<number>;
+  expect(pickByReads(system, new Set([3, 2, 1]), (state) => state !== 2)).toEqual([3, 1]);
 });

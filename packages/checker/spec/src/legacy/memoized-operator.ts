@@ -10,9 +10,8 @@ export interface PredicateMemoizer {
 }
 
 /**
- * Declares a predicate pure, so that it can be memoized. Its first two arguments are the constants and the state (or
- * part of the state). It is then evaluated once for each distinct combination of the values it reads. This composes:
- * `Inv == TypeOK /\ VotesSafe` reads only the results of TypeOK and VotesSafe.
+ * Wraps a predicate whose first two arguments are the constants and the state. If the state is a
+ * {@link PredicateMemoizer}, it supplies the result. Synod creates no such state.
  */
 export function operator<K, S, A extends [unknown?, unknown?, unknown?]>(
   value: (k: K, s: S, ...formals: A) => boolean,
