@@ -12,7 +12,7 @@ export function entryOf<T extends TlaValue>(value: T): ValueEntry<T> {
 
 /** Builds a set from the given values. */
 export function set<T extends TlaValue>(values: Iterable<T>): TlaSet<T> {
-  return setOf(Array.from(values, entryOf));
+  return setOf([...values].map(entryOf));
 }
 
 /** Builds a set from entries. May reorder the array. */

@@ -163,7 +163,9 @@ export function isFunctionOn<K extends TlaValue, V extends TlaValue>(
   isInRange: (value: V) => boolean,
 ): boolean {
   if (!(f instanceof TlaFunction)) return isTupleOrRecordOn(f, domain, (value) => isInRange(value as V));
-  if (f.domain.length !== domain.size || !f.domain.every((argument) => domain.has(argument))) return false;
+  if (f.domain.length !== domain.size) return false;
+  // A function from `functionOn` or `except` shares the array of its domain.
+  if (f.domain !== domain.elements && !f.domain.every((argument) => domain.has(argument))) return false;
   for (let i = 0; i < f.domain.length; i++) if (!isInRange(f.valueAt(i))) return false;
   return true;
 }
@@ -181,21 +183,26 @@ function isTupleOrRecordOn(f: TlaValue, domain: TlaSet, isInRange: (value: TlaVa
 
 /** `\E x \in domain : condition(x)` */
 export function exists<T>(domain: Iterable<T>, condition: (element: T) => boolean): boolean {
-  if (isArrayBacked(domain)) return domain.some(condition);
-  for (const element of domain) if (condition(element)) return true;
+  const elements = arrayOf(domain);
+  if (elements === undefined) {
+    for (const element of domain) if (condition(element)) return true;
+  } else for (let i = 0; i < elements.length; i++) if (condition(elements[i] as T)) return true;
   return false;
 }
 
 /** `\A x \in domain : condition(x)` */
 export function forAll<T>(domain: Iterable<T>, condition: (element: T) => boolean): boolean {
-  if (isArrayBacked(domain)) return domain.every(condition);
-  for (const element of domain) if (!condition(element)) return false;
+  const elements = arrayOf(domain);
+  if (elements === undefined) {
+    for (const element of domain) if (!condition(element)) return false;
+  } else for (let i = 0; i < elements.length; i++) if (!condition(elements[i] as T)) return false;
   return true;
 }
 
-/** Most domains are sets or arrays, whose `some` and `every` methods are twice as fast as an iterator. */
-function isArrayBacked<T>(domain: Iterable<T>): domain is Pick<readonly T[], 'some' | 'every'> & Iterable<T> {
-  return domain instanceof TlaSet || Array.isArray(domain);
+/** Most domains are sets or arrays, for which an indexed loop is much faster than an iterator or `every`. */
+function arrayOf<T>(domain: Iterable<T>): readonly T[] | undefined {
+  if (domain instanceof TlaSet) return domain.elements;
+  return Array.isArray(domain) ? domain : undefined;
 }
 
 /** `left => right`. Evaluates `right` only if `left` is true. */

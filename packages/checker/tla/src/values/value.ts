@@ -311,7 +311,8 @@ const maxLinearSearch = 1000;
 function hasTuple(elements: readonly TlaValue[], value: readonly TlaValue[]): boolean | undefined {
   const { length } = value;
   for (let i = 0; i < length; i++) if (typeof value[i] === 'object') return undefined;
-  for (const element of elements) {
+  for (let index = 0; index < elements.length; index++) {
+    const element = elements[index];
     // A function on 1..n can equal a tuple without being an array.
     if (!isTuple(element)) return undefined;
     if (element.length !== length) continue;
