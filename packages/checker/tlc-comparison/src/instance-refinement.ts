@@ -1,8 +1,21 @@
 // Checks that a compiled module refines its instances. Only TLA+ is evaluated, so no transcription is trusted.
-import { type CompileOptions, compileModel, type Engine, evaluator, type Lowered } from '@synod/compiler';
+import {
+  type CompileOptions,
+  compileModel,
+  type Engine,
+  type Evaluator,
+  evaluator,
+  type Lowered,
+} from '@synod/compiler';
 import { type ModelWithInstance, withInstanceProperty } from '@synod/compiler/internal';
 import type { Paths } from '@synod/spec';
-import { parseAppliedName, type StateValues, type StepGraph, stateValues } from '@synod/state-space/internal';
+import {
+  once,
+  parseAppliedName,
+  type StateValues,
+  type StepGraph,
+  stateValues,
+} from '@synod/state-space/internal';
 import { key, SynodError } from '@synod/tla';
 import type { PropertyDivergence, RefinementDivergence } from './divergence.js';
 import { lastState } from './explain/failing-conjuncts.js';
@@ -62,21 +75,25 @@ function compileAll(
     const claim = { ...parseAppliedName(name), next, property: `${propertyPrefix}${index}` };
     models.push(withInstanceProperty(models.at(-1) ?? options, claim));
   }
-  const { modules, config } = models.at(-1) ?? options;
+  const { modules, root, config } = models.at(-1) ?? options;
   const { engine, lowered } = compile({ ...options, modules, config });
   return {
     engine,
     lowered: { ...lowered, unchecked: lowered.unchecked.filter((property) => !isInstanceProperty(property)) },
-    instances: (...explored) =>
-      requests.map((request, index) =>
-        checkInstance(request, models[index] as ModelWithInstance, ...explored),
-      ),
+    instances(...explored) {
+      // The last model has the definitions of all instances, so one evaluator serves them all.
+      const mappings = once(() => evaluator(modules, root, config.constants, config));
+      return requests.map((request, index) =>
+        checkInstance(request, models[index] as ModelWithInstance, mappings, ...explored),
+      );
+    },
   };
 }
 
 function checkInstance(
   request: InstanceRequest,
   model: ModelWithInstance,
+  mappings: () => Evaluator,
   { properties, width }: Engine,
   explored: StepGraph,
   paths: Paths,
@@ -93,17 +110,13 @@ function checkInstance(
   const [violation] = propertyViolations({ properties: [tolerant], width }, explored, paths);
   if (violation !== undefined) return { request, divergence: toDivergence(violation, request, model) };
   if (errors[0] !== undefined) return { request, error: errors[0].message };
-  return hasAbstractStep(model, explored) ? { request } : { request, onlyStutters: true };
+  return hasAbstractStep(mappings(), model.state, explored) ? { request } : { request, onlyStutters: true };
 }
 
-function hasAbstractStep(
-  { modules, root, config, state: abstractState }: ModelWithInstance,
-  { graph }: StepGraph,
-): boolean {
-  const mapping = evaluator(modules, root, config.constants, config);
+function hasAbstractStep(mappings: Evaluator, abstractState: string, { graph }: StepGraph): boolean {
   const keys: string[] = [];
   const keyOf = (state: number): string =>
-    (keys[state] ??= String(attempt(() => key(mapping.evaluate(abstractState, stateValues(graph, state))))));
+    (keys[state] ??= String(attempt(() => key(mappings.evaluate(abstractState, stateValues(graph, state))))));
   for (let state = 0; state < graph.size; state++) {
     const targets = graph.targets.subarray(graph.offsets[state], graph.offsets[state + 1]);
     if (targets.some((target) => keyOf(target) !== keyOf(state))) return true;
