@@ -24,3 +24,11 @@ export function raiseOptimisationThreshold(): void {
 export function tuneHeapForStreaming(): void {
   setV8Flags({ 'heap-growing-percent': 120, 'allocation-site-pretenuring': false });
 }
+
+/**
+ * Stops V8 from inlining array methods. An inlined `map` returns another kind of array than the built-in one, so all
+ * code that has seen such arrays, as the elements of sets, would be deoptimised and compiled again.
+ */
+export function keepArrayMethodsOutOfLine(): void {
+  process.getBuiltinModule('node:v8').setFlagsFromString('--no-turbo-inline-array-builtins');
+}

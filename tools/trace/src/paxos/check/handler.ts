@@ -10,7 +10,10 @@ import { reportedVerdict, type Side } from '@synod/conformance/internal';
 import { chooseModels, type ModelEntry, type Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
-import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
+import {
+  keepArrayMethodsOutOfLine,
+  raiseOptimisationThreshold,
+} from '../../checker/optimisation-threshold.js';
 import { publishResult } from '../../checker/reports/publish.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
@@ -91,6 +94,7 @@ async function checkModels(
     results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
   raiseOptimisationThreshold();
+  keepArrayMethodsOutOfLine();
   if (options.runsTlc || models.every(({ distinct: stateCount }) => stateCount < smallModelStates)) {
     for (const entry of models) await check(entry, checkConformance);
   } else {

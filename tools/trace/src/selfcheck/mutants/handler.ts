@@ -1,7 +1,10 @@
 import type { Project } from '@synod/models/internal';
 import type { Kill, Mutant, Report, Result } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
-import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
+import {
+  keepArrayMethodsOutOfLine,
+  raiseOptimisationThreshold,
+} from '../../checker/optimisation-threshold.js';
 import { type Colours, colours } from '../../terminal/display.js';
 import { printResult, resultJson } from '../../terminal/json-result.js';
 import { terminalProgress } from '../../terminal/progress.js';
@@ -18,6 +21,7 @@ import { protocolMutantsCommand } from './protocol.js';
  */
 export async function mutantsCommand(project: Project, options: MutantsOptions): Promise<number> {
   raiseOptimisationThreshold();
+  keepArrayMethodsOutOfLine();
   if (options.protocol === true) return protocolMutantsCommand(project, options);
   for (const option of ['seeds', 'markdown'] as const) {
     if (options[option] === undefined) continue;
