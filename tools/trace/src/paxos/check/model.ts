@@ -72,8 +72,11 @@ export interface CheckJob extends CheckJobOptions {
  */
 export type CheckEvent = { readonly activity: string } | { readonly cached: Side };
 
-/** Below this number of states, exploring a model is faster than starting a thread or reading the cache. */
+/** Below this number of states, exploring a model is faster than starting a thread. */
 export const smallModelStates = 500;
+
+/** Smaller models are not worth a cache entry. It saves compiling them too, so it pays before a thread does. */
+const minCachedStates = 300;
 
 /**
  * Checks one model against its committed export or, with `runsTlc`, against a new TLC run. Invalid input is returned as a
@@ -133,7 +136,7 @@ async function computeCached<F, P extends PackedSideResult>(
   onEvent: (event: CheckEvent) => void,
 ): Promise<F> {
   const cacheEntry =
-    runsTlc || entry.distinct < smallModelStates ? undefined : cachePath(project, entry, side, cacheKey);
+    runsTlc || entry.distinct < minCachedStates ? undefined : cachePath(project, entry, side, cacheKey);
   const cached = cacheEntry === undefined || fresh ? undefined : readCache(cacheEntry);
   if (cached !== undefined) {
     onEvent({ cached: side });
