@@ -22,6 +22,8 @@ export type {
   LogConstants,
   LogEvent,
   Problem,
+  Proposal,
+  SlotVote,
   WindowLimits,
 } from './window/event.js';
 export { formals } from './window/event.js';

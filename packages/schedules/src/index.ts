@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export type { CheckKind, Unchecked } from '@synod/checklist/internal';
 export { assertSchedules, type ScheduleReport } from './assert-schedules.js';
 export type { ScheduleBounds, ScheduleOptions } from './options.js';
 export { failSchedule } from './run/assertions.js';

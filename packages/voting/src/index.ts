@@ -16,6 +16,7 @@ export type {
   Ballot,
   BallotOrNone,
   Constants,
+  Predicate,
   Quorum,
   State,
   Vote,

@@ -87,7 +87,10 @@ const testCommands = (seed) => [
 ];
 
 const platformCommands = (seed) => [
-  ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.full install-methods.full'],
+  [
+    'installations',
+    'SYNOD_INSTALL=all npx vitest run --mode all install.full install-methods.full nameable-types.full',
+  ],
   ['Windows', 'node tools/dev/setup/wine.mjs'],
   ...['20.19.0', '22', '24', '26'].map((node) => [
     `package managers, node@${node}`,

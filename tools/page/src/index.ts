@@ -10,7 +10,15 @@ import type { BundledFiles } from './bundled-files.js';
 import type { PageContent } from './types.js';
 
 export * from './deprecated.js';
-export type { ModelSource, PageContent, TraceStep, ValidatedTrace, Violation } from './types.js';
+export type {
+  BallotMarks,
+  ModelSource,
+  PageContent,
+  StateText,
+  TraceStep,
+  ValidatedTrace,
+  Violation,
+} from './types.js';
 export { toValidatedTrace, withLoggedLine } from './worker/validate-trace.js';
 
 /**

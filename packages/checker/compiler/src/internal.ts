@@ -15,9 +15,11 @@ export {
   type CallPath,
   callPaths,
   eventsOption,
+  type NamedEvent,
   withCallPathLabels,
 } from './events/call-paths.js';
 export { type DroppedGuards, droppedGuards } from './events/dropped-guards.js';
+export type { LostGuard } from './events/lost-guards.js';
 export { namedSets, otherNames } from './events/named-sets.js';
 export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
 export { eventRanges } from './events/ranges.js';

@@ -3,6 +3,23 @@
 // In these names, `Text` is the compiled TLA+ specification, `Code` is the TypeScript specification, `look` means
 // explore, and `Found` is an exploration result.
 
+// Parts of the results above, which a user's declaration files must be able to name.
+export type {
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  Call,
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  CallPath,
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  ConfigWithEvents,
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  DroppedGuards,
+  /** @deprecated Part of the result of the deprecated `graphOfEngine`. */
+  EngineStates,
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  LostGuard,
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  NamedEvent,
+} from '@synod/compiler/internal';
 export {
   /** @deprecated Use `assertDriven` from `@synod/conformance/fast-check`: it accepts labels as `examples`, and shrinks. */
   behaviourOf,
@@ -37,6 +54,12 @@ export {
   /** @deprecated Renamed to `UncoveredGoal`. */
   type UncoveredGoal as Uncovered,
 } from '@synod/model-testing/internal';
+export type {
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  DefaultNaming,
+  /** @deprecated Part of the result of the deprecated `openForeignSpec`. */
+  EventFacts,
+} from '@synod/state-space/internal';
 export {
   /** @deprecated Renamed to `ActionSignature`. */
   type ActionSignature as ActionVocabulary,
@@ -123,6 +146,12 @@ export {
   /** @deprecated Use `TranscriptionOptions`. */
   type TlcExportSource,
 } from '@synod/state-space/node/internal';
+export type {
+  /** @deprecated Part of the result of the deprecated `viewsOf`. */
+  ForAllStates,
+  /** @deprecated Part of the result of the deprecated `viewsOf`. */
+  Outcomes,
+} from '@synod/tlc-comparison/internal';
 export {
   /** @deprecated Use `TranscriptionOptions`. */
   type CertifiedSource,

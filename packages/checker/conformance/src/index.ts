@@ -7,3 +7,4 @@
 
 export * from './deprecated.js';
 export * from './public.js';
+export type * from './result-types.js';

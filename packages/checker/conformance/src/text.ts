@@ -59,3 +59,5 @@ export {
   withInstance,
 } from '@synod/trace-validation/text/internal';
 export * from './deprecated-text.js';
+// Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
+export type {} from './index.js';

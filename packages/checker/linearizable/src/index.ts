@@ -14,7 +14,7 @@ export {
 } from './check.js';
 export * from './deprecated.js';
 export { HistoryError, type HistoryEvent, type Operation, operationsOf } from './history.js';
-export type { Model, Revision } from './model.js';
+export type { Model, Projection, ResultUse, Revision } from './model.js';
 export {
   type ModelName,
   type ModelOptions,
@@ -27,4 +27,6 @@ export { lock, mutex } from './models/lock.js';
 export { register } from './models/register.js';
 export { store } from './models/store.js';
 export { type HistoryText, type ReadOptions, readHistory } from './read/formats.js';
+export type { UnusedField } from './read/unused-fields.js';
 export { drawSvg, drawText, explain, type TextOptions } from './report.js';
+export type { ResultCounts } from './result-counts.js';

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export type { CheckKind, Unchecked } from '@synod/checklist/internal';
 export type { ProofProgress, ProveOptions } from './options.js';
 export { prove } from './prove.js';
 export type * from './result.js';

@@ -38,7 +38,13 @@ export {
   waiveUnsentNames,
   wasLogged,
 } from './model/event-checks.js';
-export { eventsFlagText, eventsOptionText, inBothForms } from './model/event-facts.js';
+export {
+  type DefaultNaming,
+  type EventFacts,
+  eventsFlagText,
+  eventsOptionText,
+  inBothForms,
+} from './model/event-facts.js';
 export {
   headerCheckOf,
   isCompiledModel,
@@ -108,6 +114,7 @@ export type {
   ExtendedSpace,
   LabelledStates,
   NextLabels,
+  NoStepReason,
   PropertyMonitor,
   SpaceProperty,
   SpaceStep,

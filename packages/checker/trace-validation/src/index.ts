@@ -119,6 +119,7 @@ export {
   Binder,
   type Check,
   describeUnlabelled,
+  type EventKind,
   labelledExportAdvice,
   satisfiesChecks,
   spaceName,

@@ -9,7 +9,12 @@ export type { MemoryNetwork, TlsFiles } from '@synod/runtime';
 export type { EntriesOptions, LogEntry } from './apply/stream.js';
 export { connectLog, type LogClient, type LogClientOptions } from './client/connect.js';
 export { applicationRequestTag } from './client/wire.js';
-export type { Configuration, MemberChange, MemberInfo } from './configuration/configuration.js';
+export type {
+  Configuration,
+  ConfigurationStart,
+  MemberChange,
+  MemberInfo,
+} from './configuration/configuration.js';
 export * from './deprecated.js';
 export { LogError, type LogErrorCode } from './errors.js';
 export { type MemoryLogDisk, memoryLogDisk } from './memory-store.js';
@@ -27,6 +32,11 @@ export {
 } from './storage/bootstrap.js';
 export { inspectLog, inspectLogs, type StoredLog, type StoredLogs } from './storage/inspect.js';
 export { logDirectoryOf } from './storage/member-disk.js';
-export { type LogStorage, type LogStorageOptions, openLogStorage } from './storage/open.js';
+export {
+  type InitialRecords,
+  type LogStorage,
+  type LogStorageOptions,
+  openLogStorage,
+} from './storage/open.js';
 export type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from './store.js';
 export { memoryNetwork } from './transport.js';

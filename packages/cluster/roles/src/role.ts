@@ -11,11 +11,11 @@ export type Action =
   | ActionOf<'Phase2a', { readonly b: number; readonly v: string }, Message2a>
   | ActionOf<'Phase2b', { readonly a: NodeId }, Message2b>;
 
-interface ActionOf<Name, Params, Sent> {
+type ActionOf<Name, Params, Sent> = {
   readonly action: Name;
   readonly params: Params;
   readonly sent: Sent;
-}
+};
 
 /** State that must survive a crash. The host appends records to the node's write-ahead log (WAL), in order. */
 export type LedgerRecord =

@@ -47,6 +47,7 @@ export type { Election } from './store/client/election.js';
 export type { Lock } from './store/client/held-lock.js';
 export type {
   DeleteResponse,
+  KeyCondition,
   KeyValueClient,
   Lease,
   NestedOperation,

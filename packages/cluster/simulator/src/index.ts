@@ -5,6 +5,7 @@
  */
 
 export { type DriveLogOptions, type LogAdapter, type LogModel, logAdapter } from './adapters/log.js';
+export type { MultiPaxosState } from './adapters/log-state.js';
 export type { PaxosModel } from './adapters/model.js';
 export type { DrivenRoles } from './adapters/roles.js';
 export {
@@ -15,6 +16,9 @@ export {
 } from './adapters/roles.js';
 export * from './deprecated.js';
 export { ScheduleError } from './errors.js';
+export type { ClientRequest, LogChecker } from './log/checker.js';
+export type { InFlightPacket, LogNetwork, Packet } from './log/network.js';
+export type { LogNode } from './log/node.js';
 export type {
   LogAnswers,
   LogEvent,
@@ -22,11 +26,14 @@ export type {
   LogMove,
   LogRun,
   LogSchedule,
+  LogSnapshot,
   LogViolation,
+  MachineState,
 } from './log/run.js';
 export { type SimulateLogOptions, simulateLog } from './log/simulate.js';
 // A world is a simulated cluster. A move is one step of it, such as a delivery or a crash; a schedule lists moves.
 export { type LogWorld, type LogWorldOptions, openLogWorld, replayLog } from './log/world.js';
+export type { PaxosNode } from './paxos/node.js';
 export type {
   Clock,
   InFlight,
@@ -52,7 +59,10 @@ export type { Cost } from './savings/cost.js';
 export { type Saving, type SavingsOptions, savings } from './savings/optimisations.js';
 export { logScheduleText, readLogSchedule } from './schedule/log.js';
 export { readSchedule, scheduleText } from './schedule/paxos.js';
+export type { Disk } from './simulation/disk.js';
 export { allFaults, type FaultName, type Faults, faultNames, noFaults } from './simulation/fault-rates.js';
+export type { Handshake } from './simulation/handshake.js';
+export type { MachineMove, SimulatedNode } from './simulation/node.js';
 export {
   type LogProtocol,
   type Protocol,
@@ -65,7 +75,13 @@ export { logStories } from './stories/cases/new-leader.js';
 export { stories } from './stories/catalog.js';
 // `Answer` is an acceptor's promise (1b), and `Fact` is a narrated event.
 export type { AcceptorPromise, StoryEvent, Vote } from './stories/event.js';
-export { type LogStory, logStorySchedule, narrateLogStory } from './stories/log-story.js';
+export {
+  type LogStory,
+  type LogStoryPart,
+  type LogStoryState,
+  logStorySchedule,
+  narrateLogStory,
+} from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
 export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
 // The state that a story has reached, against which its assertions are checked.

@@ -16,6 +16,7 @@ export type {
   Message,
   Message1b,
   MessageSnapshot,
+  Predicate,
   ReplicatedLogVocabulary,
   State,
 } from './state.js';

@@ -24,7 +24,7 @@ export function unknownName(options: object | undefined, known: object, owner: s
 }
 
 /** The union of the space-separated words in a string. */
-type Word<Text> = Text extends `${infer First} ${infer Rest}` ? First | Word<Rest> : Text;
+export type Word<Text> = Text extends `${infer First} ${infer Rest}` ? First | Word<Rest> : Text;
 
 /**
  * `Text`, if its words are exactly the members of `Name`. Otherwise a type that describes the mismatch, and that no string

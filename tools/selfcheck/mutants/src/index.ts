@@ -23,7 +23,8 @@ export {
 } from './protocol/run.js';
 export type { Scenario } from './protocol/scenario.js';
 export type { Detection, SimulationResult } from './protocol/simulate.js';
-export type { GuardsOf } from './protocol/validate-paxos.js';
+export type { GuardsOf, TraceMismatch } from './protocol/validate-paxos.js';
+export type { Reach } from './reach.js';
 export {
   exitCode,
   type Outcome,
@@ -33,4 +34,4 @@ export {
   runMutants,
 } from './run.js';
 export { witnesses } from './witnesses/index.js';
-export type { StateWitness, TestWitness, Witness } from './witnesses/witness.js';
+export type { Difference, StateWitness, TestWitness, Witness } from './witnesses/witness.js';

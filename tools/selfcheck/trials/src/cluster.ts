@@ -41,12 +41,12 @@ export interface ReadResponse {
 }
 
 /** Options for starting or restarting a member. */
-interface StartOptions {
+type StartOptions = {
   /** The disk space that the member must keep free, in bytes. */
   readonly reserve?: number;
   /** Whether to run the earlier release given by `TestClusterOptions.earlier`. */
   readonly isEarlier?: boolean;
-}
+};
 
 /** A local cluster of log or store members, each in its own process. */
 export interface TestCluster extends Processes<StartOptions> {

@@ -6,8 +6,12 @@
 
 export { createTestCluster, type TestCluster, type TestClusterOptions } from './cluster.js';
 export * from './deprecated.js';
+export type { InjectedFaults } from './faults/in-process.js';
 export type {
   CheckedTrace,
+  Child,
+  CrashPoint,
+  Exit,
   FaultTestHost,
 } from './host.js';
 export type { FaultTestOptions, FaultTestResult } from './report.js';

@@ -13,7 +13,7 @@ export interface Reads {
  * Everything that a formula depends on: its free names, its variables (`x3` in the current state, `p3` in the next),
  * and these flags: `effects`, `asserts`, `tlcGet` (it calls `TLCGet`) and `temporal`.
  */
-export type Dependencies = ReadonlySet<Name | string>;
+type Dependencies = ReadonlySet<Name | string>;
 
 const none: Dependencies = new Set();
 const booleanKinds: ReadonlySet<string> = new Set(

@@ -1,7 +1,7 @@
 import type { TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 
-interface Located {
+type Located = {
   /** The source location, for errors. */
   readonly span: Span;
   /**
@@ -11,7 +11,7 @@ interface Located {
   readonly replaces?: readonly { readonly instance: number; readonly name: string }[];
   /** Whether it is the A of a PROPERTY `[][A]_v`, which is evaluated only when both states are complete. */
   readonly isActionProperty?: true;
-}
+};
 
 /** A name bound inside an expression. Locals are compared by identity, so two with the same name are distinct. */
 export interface Local {
@@ -156,11 +156,11 @@ type Kinds =
       readonly action: Formula;
     };
 
-interface Update {
+type Update = {
   readonly path: readonly Formula[];
   readonly old: Local;
   readonly value: Formula;
-}
+};
 
 interface IdSource {
   readonly nextId: () => number;

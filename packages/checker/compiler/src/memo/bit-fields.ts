@@ -6,13 +6,13 @@ import { valueOf } from '../values/intern-table.js';
 import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/types.js';
 
 /** The size of a bit-packed variable: a growing set, or a function with a fixed domain. */
-export interface BitField {
+type BitField = {
   readonly words: number;
   /** The bits for each entry: 1 for a set element, and more for a function value. */
   readonly bits: number;
   /** The size of a function's domain, or 0 for a set. */
   readonly size: number;
-}
+};
 
 export type BitLayout = ReadonlyMap<number, BitField>;
 

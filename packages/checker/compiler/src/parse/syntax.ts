@@ -34,11 +34,11 @@ export function placeOf(span: Span): Place {
   return withSourceLine({ file: span.file, line: span.line, column: span.column }, span.sourceLine);
 }
 
-interface Spanned {
+type Spanned = {
   readonly span: Span;
   /** `first(x) :: x > 0`: a subexpression label, with the bound variables that it takes as parameters. */
   readonly label?: { readonly name: string; readonly names: readonly string[] };
-}
+};
 
 /**
  * An operator application in any notation: `x`, `Send(m)`, `V!SafeAt(b, v)`, `a \cup b`, `UNCHANGED x`, `x'`. Synonyms
@@ -148,10 +148,10 @@ export function isTemporalConstruct({ construct, fairness }: Opaque): boolean {
 }
 
 /** A name that a module declares or uses, with its location. */
-interface LocatedName {
+type LocatedName = {
   readonly name: string;
   readonly span: Span;
-}
+};
 
 /** A formal parameter; an arity above 0 means an operator, as in `Op(F(_, _))`. */
 export interface Parameter {

@@ -62,10 +62,10 @@ export const standardOperators: ReadonlyMap<string, StandardOperator> = new Map(
 );
 
 /** A standard module: its EXTENDS list, and the names of its native operators. */
-export interface StandardModule {
+type StandardModule = {
   readonly extends: readonly string[];
   readonly names: readonly string[];
-}
+};
 
 const extended: Readonly<Record<string, readonly string[]>> = { Integers: ['Naturals'], Reals: ['Integers'] };
 

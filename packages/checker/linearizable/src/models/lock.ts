@@ -4,7 +4,7 @@ import { trusted } from '../observe-model.js';
 import { canonical, isRecord, unknownOperation } from '../values.js';
 import { conditionalResult, unreadResult } from './result-use.js';
 
-interface LockState {
+type LockState = {
   /** The highest token issued; null if none has been issued. */
   readonly token: number | string | null;
   /**
@@ -12,7 +12,7 @@ interface LockState {
    * may be a client with an unknown token that is at least `token`. `no`: the lock is free.
    */
   readonly held: 'yes' | 'no' | 'perhaps';
-}
+};
 
 /**
  * A lock with leases and fencing tokens. When a lease expires, the lock can be acquired again although the previous holder

@@ -162,7 +162,7 @@ function revisionOf(request: Request, result: unknown): Revision | undefined {
 }
 
 /** The value and metadata of an existing key. */
-interface Entry {
+type Entry = {
   readonly value: unknown;
   /** Its create revision, mod revision and version; undefined if no result has reported them. */
   readonly created: number | undefined;
@@ -170,7 +170,7 @@ interface Entry {
   readonly version: number | undefined;
   /** The canonical JSON of the other fields. */
   readonly text: string;
-}
+};
 
 function createEntry(fields: Omit<Entry, 'text'>): Entry {
   return { ...fields, text: exactKey(fields) };

@@ -36,12 +36,12 @@ export interface TraceCoverage {
   readonly actions: CoveredParts<string>;
 }
 
-export interface CoveredParts<T> {
+type CoveredParts<T> = {
   /** Covered: the parts that occur in every behaviour that the trace allows. */
   readonly taken: readonly T[];
   /** Possibly covered: the parts that occur in only some of those behaviours. */
   readonly perhaps: readonly T[];
-}
+};
 
 const noCoverage: GraphSubset = { steps: new Set(), states: new Set(), actions: new Set() };
 

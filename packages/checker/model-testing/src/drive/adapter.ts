@@ -89,11 +89,11 @@ export interface SnapshotAdapter<V extends Vocabulary = AnyVocabulary> extends N
 }
 
 /** The actions and variables that a reducer's types describe. */
-interface VocabularyOf<State, Event extends { readonly type: string }> {
+type VocabularyOf<State, Event extends { readonly type: string }> = {
   readonly actions: { readonly [E in Event as E['type']]: Omit<E, 'type'> };
   readonly variables: keyof State & string;
   readonly state: State;
-}
+};
 
 /** A state of an unknown specification. */
 export type AnyState = { readonly [variable: string]: unknown };

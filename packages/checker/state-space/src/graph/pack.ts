@@ -49,10 +49,11 @@ export function packGraph(graph: StateGraph): PackedGraph {
 }
 
 /** A deserialized graph. A state can also be looked up by the indices of its values in `components`. */
-export interface UnpackedGraph extends StateGraph, Pick<PackedGraph, 'components' | 'tuples'> {
-  /** Finds the state with these indices into `components`. Returns -1 if there is none or an index is -1. */
-  findTuple(tuple: ArrayLike<number>): number;
-}
+type UnpackedGraph = StateGraph &
+  Pick<PackedGraph, 'components' | 'tuples'> & {
+    /** Finds the state with these indices into `components`. Returns -1 if there is none or an index is -1. */
+    findTuple(tuple: ArrayLike<number>): number;
+  };
 
 /** Deserializes a graph. Values are parsed on demand. */
 export function unpackGraph(packed: PackedGraph): UnpackedGraph {

@@ -9,7 +9,7 @@ import { readRegex } from './regex.js';
 import { markRepeat, Unreadable } from './unreadable.js';
 
 /** The result of parsing a log line or one of its string fields. */
-export type Parsed =
+type Parsed =
   | { readonly json: Json }
   /** `corruption` is set if the text looks like this format but is malformed, so it may be a corrupt event. */
   | { readonly json?: undefined; readonly corruption?: string };

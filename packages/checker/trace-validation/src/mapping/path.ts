@@ -16,7 +16,7 @@ export interface FieldPath {
 }
 
 /** A field name, a zero-based index, or a filter that selects the first element whose `field` equals a given string. */
-export type PathStep = string | number | { readonly field: string; readonly equals: string };
+type PathStep = string | number | { readonly field: string; readonly equals: string };
 
 /** A JSONPath filter: `[?@.key=='user']`, optionally with parentheses. */
 const filterPattern = /\[\?\(?@\.([\w-]+) *== *(?:'([^']*)'|"([^"\\]*)")\)?\]/y;

@@ -6,7 +6,7 @@ import { Unreadable } from './unreadable.js';
 const maxBacktrackingLength = 10_000;
 
 /** The whole match, followed by the groups. A group that did not participate is undefined. */
-export type RegexMatch = readonly (string | undefined)[] & {
+type RegexMatch = readonly (string | undefined)[] & {
   readonly groups?: { readonly [name: string]: string | undefined } | undefined;
 };
 

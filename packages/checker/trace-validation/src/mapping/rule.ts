@@ -175,7 +175,7 @@ export interface Condition {
 }
 
 /** Whether a condition holds. A matching regular expression returns its named groups, if any, instead of `true`. */
-export type ConditionResult = boolean | Unreadable | { readonly [group: string]: string | undefined };
+type ConditionResult = boolean | Unreadable | { readonly [group: string]: string | undefined };
 
 /**
  * Compiles a condition: a constant, a list of constants, `{"match": "…"}` or `{"exists": true}`.

@@ -8,14 +8,14 @@ import { allEqual, type ResolveRepeat } from '../read/repeated-keys.js';
 export type Reading = Json | undefined | Unreadable;
 
 /** What is known about an unreadable value. */
-interface Knowledge {
+type Knowledge = {
   /** Its possible values. If absent, it could be anything. */
   readonly candidates?: readonly Reading[];
   /** Set if the field is known to exist. */
   readonly isPresent?: boolean;
   /** Set if the log has the candidates as an array, which a mapping may read as such. */
   readonly isList?: boolean;
-}
+};
 
 /** Stands for a value that is omitted, incomplete or ambiguous. */
 export class Unreadable {

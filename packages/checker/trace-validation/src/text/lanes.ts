@@ -134,25 +134,25 @@ function elided(drawing: Drawing, count: number, direction: string): readonly st
 }
 
 /** A row that shows an event. */
-export interface EventRow {
+type EventRow = {
   readonly type: 'event';
   /** The index of the lane. */
   readonly lane: number;
   readonly event: EventReport;
-}
+};
 
 /** A row in the lanes: an event or a hidden step. */
 export type LaneRow = EventRow | { readonly type: 'hidden'; readonly label: string };
 
 /** The reported events of all lanes as rows, split at the end of a matching prefix. */
-export interface LaneRows {
+type LaneRows = {
   /** The events of the prefix, in the order of a matching behaviour. */
   readonly before: readonly LaneRow[];
   /** The next events that do not match: at most one per lane. */
   readonly next: readonly EventRow[];
   /** All later events. */
   readonly after: readonly EventRow[];
-}
+};
 
 /** Merges the events of all lanes into one sequence, split at the end of a matching prefix. */
 export function laneRows(divergence: DivergenceReport, prefix: PrefixReport): LaneRows {

@@ -102,7 +102,7 @@ export function reportedStateText(state: StateReport): readonly string[] {
 /**
  * How a set differs from a trace's pattern. The trace's elements are given as JSON, and the specification's as TLA+.
  */
-export type SetDifference =
+type SetDifference =
   /** The trace logs the entire set. Lists the elements that are on only one side. */
   | {
       readonly type: 'whole';

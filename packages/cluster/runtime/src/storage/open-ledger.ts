@@ -166,13 +166,13 @@ function originOf(ledger: ParsedLedger): Omit<LedgerOrigin, 'remember'> {
 }
 
 /** A WAL as stored on disk. It may be corrupt or torn, and may belong to any node. */
-export interface StoredLedger {
+type StoredLedger = {
   readonly file: string;
   /** The file size in bytes. */
   readonly length: number;
   /** The parsed contents of the WAL. */
   readonly reading: ParsedLedger;
-}
+};
 
 /**
  * Inspects a node's WAL without modifying or locking it. If the node is running, the record being written may look

@@ -18,7 +18,7 @@ import {
 } from './transport.js';
 import { decodeFrame, encodeFrame, headerLength } from './wire/codec.js';
 
-interface MemoryTransport extends Transport {
+export interface MemoryTransport extends Transport {
   readonly channel: ByteChannel;
   readonly statistics: FullStatistics;
   next?(members: NextMembers): MemoryTransport;

@@ -51,14 +51,14 @@ export const productionProtocol: Protocol = {
 };
 
 /** The result of decoding a WAL. */
-interface WalContents {
+type WalContents = {
   readonly records: readonly LogRecord[];
   /**
    * The state of the tail. `whole`: intact. `torn`: a crash interrupted the last write. `damaged`: corruption that a
    * crash cannot explain.
    */
   readonly rest: 'whole' | 'torn' | 'damaged';
-}
+};
 
 /** The parts of the replicated log that the simulator runs. Tests replace some of them with seeded bugs. */
 export interface LogProtocol {

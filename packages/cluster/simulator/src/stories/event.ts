@@ -99,13 +99,13 @@ interface EventFields {
   readonly restarts: { readonly records: readonly LedgerRecord[] };
 }
 
-interface Ballot {
+type Ballot = {
   readonly bal: number;
-}
+};
 
-interface From {
+type From = {
   readonly from: NodeId;
-}
+};
 
 /** The effect of one move (simulation step), in a form that can be narrated. `who` is the affected node. */
 export type StoryEvent = {

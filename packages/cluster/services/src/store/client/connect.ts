@@ -22,8 +22,8 @@ import { createDetachedLeaseClient, type DetachedLeaseClient } from './detached-
 import { createElection, type Election } from './election.js';
 import type { Lock, LockLease, LockStore } from './held-lock.js';
 import type {
-  Condition,
   DeleteResponse,
+  KeyCondition,
   KeyValueClient,
   NestedOperation,
   NestedTransaction,
@@ -248,7 +248,7 @@ const transactionKinds: OptionKinds<NestedTransaction> = {
   success: 'array',
   failure: 'array',
 };
-const conditionKinds: OptionKinds<Condition> = {
+const conditionKinds: OptionKinds<KeyCondition> = {
   key: 'any',
   rangeEnd: 'any',
   target: 'any',
@@ -295,7 +295,7 @@ function convertEach<Input, Output>(
   });
 }
 
-function toComparison(condition: Condition): ComparisonV2 {
+function toComparison(condition: KeyCondition): ComparisonV2 {
   const fields = readFields(condition, conditionKinds, 'a condition');
   const { key, target, value } = fields;
   // Every operand is a number, except for a key's value and a lease id.

@@ -1,6 +1,6 @@
 import { clientClosedError, isNewCluster, ServiceError } from '../../protocol/errors.js';
 import { backoffWithJitter } from '../../util/async.js';
-import type { Condition, KeyValueClient, Lease, StoredKeyValue } from './key-value.js';
+import type { KeyCondition, KeyValueClient, Lease, StoredKeyValue } from './key-value.js';
 import { encodeLockValue } from './lock-queue.js';
 import { CompactedError } from './watch.js';
 
@@ -12,7 +12,7 @@ export interface Lock {
    */
   readonly token: number;
   /** A `txn` condition that is true while this client holds the lock. */
-  readonly held: Condition;
+  readonly held: KeyCondition;
   /** Aborted when the lock is lost or may be lost. Stop the work that it protects. */
   readonly lost: AbortSignal;
   release(): Promise<void>;
@@ -82,7 +82,7 @@ export function createHeldLock(
   { holder, hasWaited }: { readonly holder: string; readonly hasWaited: boolean },
   lease: LockLease,
 ): Lock {
-  const held: Condition = { key, target: 'create', result: '=', value: token };
+  const held: KeyCondition = { key, target: 'create', result: '=', value: token };
   const since = Date.now();
   const lostController = new AbortController();
   const releaseController = new AbortController();

@@ -50,7 +50,7 @@ export type RangeResponse = RangeReply<StoredKeyValue>;
  * A comparison in a transaction. For a missing key, the revisions, version and lease are 0. A detached lease is given
  * by its id.
  */
-export interface Condition extends Omit<Comparison, 'key' | 'value'> {
+export interface KeyCondition extends Omit<Comparison, 'key' | 'value'> {
   readonly key: Data;
   readonly value: Data | number;
 }
@@ -62,7 +62,7 @@ export type TransactionOperation =
 
 /** Runs `success` if all comparisons hold, and otherwise `failure`, atomically and in one revision. */
 export interface Transaction {
-  readonly compare?: readonly Condition[] | undefined;
+  readonly compare?: readonly KeyCondition[] | undefined;
   readonly success?: readonly TransactionOperation[] | undefined;
   readonly failure?: readonly TransactionOperation[] | undefined;
 }
