@@ -30,5 +30,5 @@ export function tuneHeapForStreaming(): void {
  * code that has seen such arrays, as the elements of sets, would be deoptimised and compiled again.
  */
 export function keepArrayMethodsOutOfLine(): void {
-  process.getBuiltinModule('node:v8').setFlagsFromString('--no-turbo-inline-array-builtins');
+  setV8Flags({ 'turbo-inline-array-builtins': false });
 }

@@ -6,6 +6,7 @@ const defaults = {
   'interrupt-budget': 67_584,
   'invocation-count-for-turbofan': 3000,
   'max-inlined-bytecode-size-cumulative': 920,
+  'turbo-inline-array-builtins': true,
   'heap-growing-percent': 0,
   'allocation-site-pretenuring': true,
 };
