@@ -33,7 +33,9 @@ export function createUrlRewriter({ workspace, bundle, entries, dependencies }) 
     text.replace(pattern, (_, __, target) => {
       const file = target === undefined ? path : resolve(dirname(path), target);
       const name = names.get(file);
-      const [base, relativePath] = name === undefined ? urlOf(file) : ['import.meta.url', `${name}.js`];
+      // The others rely on Node to await them. This one reports its own exit code.
+      const stub = `${name}.${name === 'supervised-process' ? 'cjs' : 'js'}`;
+      const [base, relativePath] = name === undefined ? urlOf(file) : ['import.meta.url', stub];
       return `new URL('./${relativePath}', ${base})${target === undefined ? '.href' : ''}`;
     });
 }

@@ -50,15 +50,13 @@ const { outputFiles, metafile } = await build({
   plugins: [{ name: 'synod', setup }],
 });
 const files = toScripts(new Map(outputFiles.map(({ path, text }) => [`./${basename(path)}`, text])));
-// Node starts a module, which loads the entry point's script. The loader starts faster as CommonJS.
-const load = "process.getBuiltinModule('node:module').createRequire(import.meta.url)('./load.cjs').load";
+// Each entry point is a stub that loads its script: a module, or CommonJS, which starts faster.
 for (const [path, { entryPoint, exports }] of Object.entries(metafile.outputs)) {
   const name = Object.keys(entries).find((candidate) => entries[candidate] === entryPoint);
-  if (name !== undefined)
-    files.set(
-      `./${name}.js`,
-      `export const { ${exports.join(', ')} } = await ${load}('./${basename(path)}');\n`,
-    );
+  if (name === undefined) continue;
+  files.set(`./${name}.cjs`, `module.exports = require('./load.cjs').load('./${basename(path)}');\n`);
+  const required = `process.getBuiltinModule('node:module').createRequire(import.meta.url)('./${name}.cjs')`;
+  files.set(`./${name}.js`, `export const { ${exports.join(', ')} } = await ${required};\n`);
 }
 const loader = await build({
   ...options,

@@ -5,7 +5,7 @@
 var version = process.versions.node.split('.').map(Number);
 if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
   var hasFinished = false;
-  void import('./dist/bundle/main.js').then(function () {
+  void require('./dist/bundle/main.cjs').then(function () {
     return (hasFinished = true);
   });
   // Node detects an unsettled top-level `await` only in the entry module. If an imported module has one, Node exits with code 0.

@@ -110,7 +110,7 @@ function declaredInputs(file) {
 
 /** Changes when `dist` is deleted, or when `pnpm build` or `tsc` rebuilds it from other sources. */
 function outputFingerprint(root) {
-  const bundle = statDigest([join(root, 'tools/trace/dist/bundle/main.js')]);
+  const bundle = statDigest([join(root, 'tools/trace/dist/bundle/main.cjs')]);
   return digest([bundle, ...packageDirs(root).map((dir) => outputsOf(root, dir))]);
 }
 

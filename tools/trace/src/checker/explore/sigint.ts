@@ -8,10 +8,23 @@ interface Watcher {
   handler: () => void;
 }
 
+/** A script starts faster than a module. SIGINT makes V8 terminate the inner script, which throws. */
+const watcherScript = `
+  const { parentPort } = require('node:worker_threads');
+  globalThis.wait = () => {
+    parentPort.postMessage('listening');
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  };
+  try {
+    require('node:vm').runInThisContext('wait()', { breakOnSigint: true });
+  } catch {
+    parentPort.postMessage('interrupted');
+  }`;
+
 let prestarted: Watcher | undefined;
 
 function startWatcher(): Watcher {
-  const worker = new Worker(new URL('./sigint-worker.js', import.meta.url), { execArgv: [] });
+  const worker = new Worker(watcherScript, { eval: true, execArgv: [] });
   let resolveListening: (() => void) | undefined;
   const listening = new Promise<void>((resolve) => {
     resolveListening = resolve;

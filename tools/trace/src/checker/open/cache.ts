@@ -89,7 +89,7 @@ function programDigest(): string {
   const dir = dirname(fileURLToPath(new URL('../../main.js', import.meta.url)));
   const { resolve } = createRequire(import.meta.url);
   // The bundle's entry points refer to all of its other files by content hash.
-  if (basename(dir) === 'bundle') addFiles(hash, dir, /^[a-z-]+\.js$/, false);
+  if (basename(dir) === 'bundle') addFiles(hash, dir, /\.cjs$/, false);
   else
     for (const name of packages)
       addFiles(hash, join(dirname(resolve(`@synod/${name}/package.json`)), 'dist'), /\.js$/);
