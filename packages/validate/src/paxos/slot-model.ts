@@ -1,17 +1,15 @@
 // Runs the module on one slot. Its steps are memoized, because most slots of a run go through the same few states.
 
 import { join } from 'node:path';
-import type { Engine } from '@synod/compiler';
+import { compileModel, type Engine, type Evaluator, evaluator } from '@synod/compiler';
 import { type EngineHeap, heapOf } from '@synod/compiler/internal';
 import type { Project } from '@synod/models/internal';
 import {
   type Conjunct,
-  compiledEngine,
   getOrCreate,
   isStressTest,
   namedValues,
-  type OpenedEngine,
-  openedModule,
+  once,
   type ResultCache,
   withRelativePath,
 } from '@synod/state-space/internal';
@@ -57,15 +55,19 @@ export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache)
   const file = join(specs, `${root}.tla`);
   const cfg = join(specs, `${root}.cfg`);
   const { modules } = await openModule(file, undefined, undefined, cache);
-  const config = parseConfig(await readText(cfg), cfg);
+  const base = parseConfig(await readText(cfg), cfg);
   const models = new Map<string, SlotModel>();
   return (own) => {
     if (models.size > 32) models.clear();
-    const constants = { ...config.constants, ...own };
-    // The engine's own memoization would not be used, and takes a third of the compilation.
-    const compile = (): OpenedEngine =>
-      compiledEngine(openedModule(root, modules, { ...config, constants }), file, false, { memo: false });
-    return getOrCreate(models, key(own), () => new SlotModel(compile()));
+    return getOrCreate(models, key(own), () => {
+      const config = { ...base, constants: { ...base.constants, ...own } };
+      // The engine's own memoization would not be used, and takes a third of the compilation.
+      const { engine } = compileModel({ modules, root, config, memo: false });
+      return new SlotModel(
+        engine,
+        once(() => evaluator(modules, root, config.constants, config)),
+      );
+    });
   };
 }
 
@@ -73,15 +75,16 @@ export class SlotModel {
   engine: Engine;
   /** The steps so far. One that is not memoized counts as several. */
   work = 0;
-  readonly #spec: OpenedEngine['spec'];
+  readonly #text: () => Evaluator;
   #initial: readonly TlaValue[] = [];
   /** By their first word, and by their text. */
   readonly #states = new Map<number | string, SlotState>();
   #memos = 0;
 
-  constructor({ engine, spec }: OpenedEngine) {
+  /** @param text evaluates the module's source, which only an explanation needs */
+  constructor(engine: Engine, text: () => Evaluator) {
     this.engine = engine;
-    this.#spec = spec;
+    this.#text = text;
     engine.init(() => {
       this.#initial = engine.decode(engine.successor, 0);
     });
@@ -120,7 +123,7 @@ export class SlotModel {
     if (action === 'DecideInOneLog' && this.next(state, ['Decide', ...rest]) === false)
       return this.explain(state, ['Decide', ...rest]);
     const values = namedValues(this.engine.variables, this.engine.decode(this.#encode(state, step), 0));
-    const [guard] = this.#spec.text?.explainGuards(step[0], parametersOf(step), values).conjuncts ?? [];
+    const [guard] = this.#text().explainGuards(step[0], parametersOf(step), values).conjuncts;
     const rule = /^Rule\("(\w+)"/.exec(guard?.text ?? '')?.[1] ?? '';
     if (guard === undefined || !Object.hasOwn(rules, rule))
       throw new Error(`expected a disabled ${step[0]} to violate a named rule`);

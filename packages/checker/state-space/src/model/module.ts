@@ -152,7 +152,6 @@ export function compiledEngine(
   spec: OpenedModule,
   file: string,
   isGoalDirected: boolean,
-  { memo }: { readonly memo?: boolean } = {},
 ): OpenedEngine & Pick<CompiledModel, 'programs'> {
   const { modules, root, config, formulas } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file });
@@ -162,7 +161,6 @@ export function compiledEngine(
     root,
     config,
     labels: true,
-    memo,
     asked: isGoalDirected ? formulas.actions : undefined,
   });
   return { spec, config, file, asked: isGoalDirected, engine, lowered, programs };
