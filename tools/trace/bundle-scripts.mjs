@@ -12,7 +12,9 @@ import { simple as walk } from 'acorn-walk';
  */
 export function toScripts(chunks) {
   const modules = new Map(Array.from(chunks, ([specifier, code]) => [specifier, analyze(code)]));
-  return new Map(Array.from(modules, ([specifier, module]) => [specifier, rewrite(module, modules)]));
+  return new Map(
+    Array.from(modules, ([specifier, module]) => [specifier, rewrite(specifier, module, modules)]),
+  );
 }
 
 function analyze(code) {
@@ -41,7 +43,7 @@ function reassignedNames(program) {
   return names;
 }
 
-function rewrite({ code, program, exported, getters }, modules) {
+function rewrite(specifier, { code, program, exported, getters }, modules) {
   const imports = program.body.filter(({ type }) => type === 'ImportDeclaration');
   const importedGetters = new Set(
     imports
@@ -50,6 +52,14 @@ function rewrite({ code, program, exported, getters }, modules) {
       )
       .map(({ local }) => local.name),
   );
+  // The result of `import()` is used as it is.
+  const changing = exported.find(
+    ({ local, exported: { name } }) => getters.has(name) || importedGetters.has(local.name),
+  );
+  if (changing !== undefined && !specifier.startsWith('./chunk-'))
+    throw new Error(
+      `${specifier} exports ${changing.exported.name}, which is reassigned: import it statically`,
+    );
   const edits = program.body
     .filter(({ type }) => /^(?:Import|ExportNamed)Declaration$/.test(type))
     .map(({ start, end }) => ({ start, end, text: '' }));

@@ -19,7 +19,7 @@ import { externalDependencies, publishedPackages, recommendedEntries } from './p
 import { isAssembled, markAssembled } from './stamps.mjs';
 
 /** `synod mutants` patches the compiled files of these packages and of the transcriptions, so they are not bundled. */
-const patchedPackages = ['replica', 'roles', 'services'];
+const patchedPackages = new Set(['replica', 'roles', 'services']);
 
 /** Writes dist/ from the build output, unless it is up to date. */
 export async function assemble(root) {
@@ -36,7 +36,7 @@ export async function assemble(root) {
     const hasSourceMaps = packagesWithMaps.has(name);
     const types = reachableDeclarations(join(root, dir), manifest);
     const files = publishedFiles(join(root, dir, 'dist'), hasSourceMaps);
-    const isBundled = !hasSourceMaps && !patchedPackages.includes(name);
+    const isBundled = !hasSourceMaps && !patchedPackages.has(name);
     const modules = files.filter((file) => isBundled && file.endsWith('.js') && !file.startsWith('bundle/'));
     const bundled = new Map(await bundlePackage(root, { dir, manifest }, modules));
     for (const file of [...files.filter((path) => !modules.includes(path)), ...bundled.keys()]) {

@@ -27,6 +27,7 @@ export async function bundlePackage(root, { dir, manifest }, files) {
   const started = modules.flatMap((module) =>
     Array.from(readFileSync(module, 'utf8').matchAll(located), ([path]) => resolve(dirname(module), path)),
   );
+  const entries = new Set([...named, ...started]);
   const markUrls = ({ path: module }) => ({
     contents: readFileSync(module, 'utf8').replace(
       located,
@@ -36,7 +37,7 @@ export async function bundlePackage(root, { dir, manifest }, files) {
   });
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: modules.filter((module) => named.includes(module) || started.includes(module)),
+    entryPoints: modules.filter((module) => entries.has(module)),
     outbase: dist,
     outdir: dist,
     write: false,
