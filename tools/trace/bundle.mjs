@@ -35,8 +35,8 @@ const options = {
   write: false,
   bundle: true,
   platform: 'node',
-  // Resolve as Node does, without the `module` condition.
-  conditions: [],
+  // Resolve as Node does, so that zod and re2js load on first use.
+  conditions: ['node-addons'],
   target: 'node20.19',
   logLevel: 'warning',
 };

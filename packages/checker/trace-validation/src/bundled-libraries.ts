@@ -1,4 +1,5 @@
-// Bundlers resolve `#libraries` to this file, because they cannot follow the calls in libraries.ts.
+// Bundlers resolve `#libraries` to this file, because they cannot follow the calls in libraries.ts. The condition
+// `node-addons` selects that one: Node sets it, and a bundler for Node does not.
 import { RE2JS, RE2JSException } from 're2js';
 import * as z from 'zod';
 

@@ -28,9 +28,13 @@ async function node(program: string, ...options: string[]) {
   return output;
 }
 
-function bundle(contents: string, platform: string): string {
+function bundle(contents: string, platform: string, conditions?: readonly string[]): string {
   const options = { bundle: true, minify: true, format: 'esm', write: false, platform, logLevel: 'silent' };
-  const { outputFiles, warnings } = buildSync({ ...options, stdin: { contents, resolveDir: project } });
+  const { outputFiles, warnings } = buildSync({
+    ...options,
+    conditions,
+    stdin: { contents, resolveDir: project },
+  });
   expect(warnings).toEqual([]);
   return outputFiles[0].text;
 }
@@ -96,7 +100,7 @@ it("a user's bundle for Node includes the libraries that load on first use", slo
   const expected = await node(program);
   expect(expected).toContain('must be a string');
   const dir = temporaryDir();
-  writeFileSync(join(dir, 'bundle.mjs'), bundle(program, 'node'));
+  writeFileSync(join(dir, 'bundle.mjs'), bundle(program, 'node', ['production']));
   expect(await runWithEmptyHome(process.execPath, [join(dir, 'bundle.mjs')], project)).toEqual({
     status: 0,
     output: expected,
