@@ -1,9 +1,9 @@
-import { key } from '@synod/tla';
+import { EvaluationError, key } from '@synod/tla';
 import type { Engine, StepPredicate } from '../engine.js';
 import { type EngineHeap, heapOf } from '../engine-heap.js';
 import { encoderOf } from '../engine-internals.js';
 import { forEachSuccessor } from '../search/successors.js';
-import type { Ending } from '../search/types.js';
+import type { Ending, PathState } from '../search/types.js';
 import type { InternTable } from '../values/intern-table.js';
 import { stepField } from './cursor.js';
 import { GiveUp } from './give-up.js';
@@ -18,6 +18,8 @@ const maxHeapBytes = 16 * 2 ** 20;
 
 /** Evaluates states of a search again, with the plain engine: on whole values, and without trees. */
 export class Audit {
+  /** The last error of the plain engine. No other may end a search, so that every error has its usual message. */
+  error: EvaluationError | undefined;
   readonly #tables: Tables;
   readonly #translator: Translator;
   #plain: Engine;
@@ -35,7 +37,26 @@ export class Audit {
     const plain = this.#renewed();
     const from = isStep ? this.#encode(0) : undefined;
     const to = this.#encode(step);
-    return select(plain)?.(from ?? to, 0, to, 0) ?? true;
+    try {
+      return select(plain)?.(from ?? to, 0, to, 0) ?? true;
+    } catch (error) {
+      if (error instanceof EvaluationError) this.error = error;
+      throw error;
+    }
+  }
+
+  /** If Next cannot be evaluated in the cursor's state, sets {@link error} and returns the steps before it. */
+  stepsBeforeError(): readonly { readonly label: number; readonly state: PathState }[] | undefined {
+    const plain = this.#renewed();
+    const steps: { label: number; words: Int32Array }[] = [];
+    try {
+      plain.next(this.#encode(0), 0, (label) => steps.push({ label, words: plain.successor.slice() }));
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) return undefined;
+      this.error = error;
+      return steps.map(({ label, words }) => ({ label, state: plain.decode(words, 0) }));
+    }
   }
 
   /** @throws GiveUp unless the plain engine has the same result */
@@ -66,10 +87,12 @@ export class Audit {
     for (const [index, state] of ending.path.entries()) {
       const mayBeExcluded = index === ending.path.length - 1 && ending.type !== 'deadlock';
       const wanted = key(state);
+      // The error may be that of a constraint.
+      const engine = mayBeExcluded ? { ...plain, constraints: [], actionConstraints: [] } : plain;
       const next = findSuccessor(
-        plain,
+        engine,
         from,
-        (isExcluded) => (mayBeExcluded || !isExcluded) && key(plain.decode(plain.successor, 0)) === wanted,
+        (isExcluded) => !isExcluded && key(plain.decode(plain.successor, 0)) === wanted,
       );
       confirm('a step of the counterexample', () => next !== undefined);
       from = next;

@@ -5,7 +5,8 @@ import type { KeyedEngine } from '../search/state-keys.js';
 import { toTla } from '../values/convert.js';
 import { Audit, type SelectCheck } from './audit.js';
 import { stepField } from './cursor.js';
-import { orGiveUp } from './give-up.js';
+import { WrongKind } from './facts.js';
+import { GiveUp, orGiveUp } from './give-up.js';
 import { rowField } from './keys.js';
 import { type DeltaModel, Learner } from './learner.js';
 import { emitProperty, type Predicate, type PropertyCode } from './program.js';
@@ -19,6 +20,10 @@ const plainProbeCalls = 50;
 
 /** Beyond this, a probe adds no more trees. */
 const maxProbeBytes = 64 * 2 ** 20;
+
+function mayBeEvaluationError(error: unknown): boolean {
+  return error instanceof GiveUp && error.consequence === 'continue' && !(error instanceof WrongKind);
+}
 
 /**
  * Presents a learner as an engine, so that the ordinary search counts, checks and reports its states. A state is two
@@ -121,7 +126,12 @@ export class DeltaEngine {
     const successor = this.#successor;
     cursor.moveTo(address, 0);
     this.learner.refuel();
-    const count = actions.expand();
+    let count: number;
+    try {
+      count = actions.expand();
+    } catch (error) {
+      throw this.#repeatFailure(error, address, emit);
+    }
     const { enabled } = actions;
     this.#isAudited = !this.#isSearchOver && --this.#untilAudit === 0;
     if (this.#isAudited) {
@@ -136,6 +146,26 @@ export class DeltaEngine {
     }
   }
 
+  /**
+   * Emits the steps that precede an error, as the plain engine would: one of them may violate a check first.
+   *
+   * @returns the plain engine's error, or the given one if the specification is not at fault
+   */
+  #repeatFailure(error: unknown, address: number, emit: Emit): unknown {
+    const { learner, audit } = this;
+    const { cursor } = learner.tables;
+    const earlier = mayBeEvaluationError(error) ? audit.stepsBeforeError() : undefined;
+    if (earlier === undefined) return error;
+    const failure = audit.error;
+    for (const { label, state } of earlier) {
+      cursor.moveTo(address, 0);
+      const step = learner.stepTo(state);
+      this.#successor.set([address, learner.keys.changes(step, this.#ignoresHidden) ? step : 0]);
+      emit(label);
+    }
+    return failure;
+  }
+
   #check(
     predicate: Predicate | undefined,
     select: SelectCheck,
@@ -145,7 +175,14 @@ export class DeltaEngine {
     const question = this.learner.question(predicate as Predicate, isStep);
     return (states, at, to = states, toAt = at) => {
       cursor.moveTo(to[toAt] as number, to[toAt + 1] as number);
-      const holds = trees.ask(question) === 1;
+      let holds: boolean;
+      try {
+        holds = trees.ask(question) === 1;
+      } catch (error) {
+        // This throws if the specification is at fault.
+        if (mayBeEvaluationError(error)) this.audit.holds(select, isStep);
+        throw error;
+      }
       if (this.#isAudited || !(holds || isConstraint)) this.audit.confirmCheck(select, isStep, holds);
       return holds;
     };

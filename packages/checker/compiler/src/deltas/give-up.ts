@@ -16,7 +16,7 @@ export class GiveUp extends Error {
   }
 }
 
-/** The memoizing engine reports all errors, so that their messages and their order are its own. */
+/** An evaluation error counts only once the plain engine has raised it too. */
 export function asGiveUp(error: unknown): GiveUp {
   if (error instanceof GiveUp) return error;
   const isExpected =

@@ -1,3 +1,4 @@
+import type { TlaValue } from '@synod/tla';
 import { bindInternTable, runCode } from '../codegen/run.js';
 import type { Code } from '../codegen/writer.js';
 import type { PathState } from '../search/types.js';
@@ -98,14 +99,16 @@ export class Learner {
     this.fuel.limit = this.fuel.used + fuelPerState;
   }
 
-  /** A step to a state from address 0. */
+  /** A step from the cursor's state to a given one. */
   stepTo(state: PathState): number {
-    const { facts } = this.tables;
-    const values = state.map((value) => fromTla(value));
-    return this.#addStep(
-      -1,
-      facts.variables.flatMap((variable) => facts.split(variable, values[variable.index] as ConcreteValue)),
-    );
+    const { facts, cursor } = this.tables;
+    const entries = facts.variables.flatMap((variable): readonly Entry[] => {
+      const list = cursor.list(variable, 0);
+      const old = Array.from(list.subarray(1, 1 + (list[0] as number)), (fact) => facts.slotOf[fact] as number);
+      const value = fromTla(state[variable.index] as TlaValue);
+      return [...old.map((slot): Entry => [slot, undefined]), ...facts.split(variable, value)];
+    });
+    return this.#addStep(-1, [...new Map(entries)]);
   }
 
   /** A state predicate is about side 1, so that a successor can be checked before it is stored. */
