@@ -59,6 +59,14 @@ describe('a level error', () => {
       '`R` is not defined inside its own definition: for recursion, write `RECURSIVE R(_)`',
     ],
     ['D == LET g(n) == g(n - 1) IN g(1)', '`g` is not defined'],
+    ['D == LET f(n) == g(n) g(n) == 1 IN f(1)', '`g` is not defined'],
+    ['D == LET f(n) == g(n) RECURSIVE g(_) g(n) == 1 IN f(1)', '`g` is not defined'],
+    ['D == LET a == LET RECURSIVE g(_) g(n) == 1 IN 1 f(n) == g(n) g(n) == 1 IN f(1)', '`g` is not defined'],
+    ['D == LET RECURSIVE g(_) f(n) == h(n) h(n) == 1 g(n) == f(n) IN g(1)', '`h` is not defined'],
+    [
+      'ASSUME LET RECURSIVE f(_), g(_) f(n) == g(n) g(n) == IF n = 0 THEN x ELSE f(0) IN f(1) = 1',
+      'an assumption must be a constant expression (level 0), but this is a state function (level 1)',
+    ],
     ['D == @', '`@` is allowed only inside EXCEPT'],
   ])('in %s names the rule and the cause', async (units, message) => {
     await expect(check(units)).rejects.toThrow(message);

@@ -13,6 +13,7 @@ import {
   isTemporalConstruct,
   type Let,
   placeOf,
+  type Span,
   subexpressions,
 } from '../parse/syntax.js';
 import { type Linked, liftDefinition } from '../resolve/link.js';
@@ -262,32 +263,54 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
   return highestLevel([...levels, { ...constantLevel, level: minLevel, cause: span }]);
 }
 
-function levelOfLet({ definitions, instances = [], body }: Let, env: LevelEnvironment): LevelInfo {
+/** Binds all names before it analyses any body, because a RECURSIVE operator may be used above its definition. */
+function levelOfLet(expression: Let, env: LevelEnvironment): LevelInfo {
+  const { definitions, instances = [], body } = expression;
   const units = [...definitions, ...instances].toSorted((a, b) => (isBefore(a.span, b.span) ? -1 : 1));
+  const scopes = new Map<object, LevelEnvironment>();
+  const operators = new Map<object, DefinedOperator>(
+    definitions.map((unit) => [unit, signatureOf(unit, () => scopes.get(unit) as LevelEnvironment)]),
+  );
   let inner = env;
   for (const unit of units) {
     const { parameters, span } = unit;
     const name = sourceName(unit.name as string);
     checkNoShadowing([name], span, inner);
     checkNoShadowing(namesOf(parameters), span, inner, unit.type === 'definition' ? name : []);
-    if (unit.type === 'instance') {
-      const withParameters = bind(inner, namesOf(parameters));
-      // An operator may appear here without its arguments.
-      const actuals = unit.substitutions.map(({ value }) => value);
-      for (const item of actuals)
-        if (item.type !== 'apply' || item.arguments.length > 0) levelOf(item, withParameters);
-      inner = bind(inner, [name]);
-    } else {
-      const isDeclared = env.scope.module.recursive.some(
-        (item) => item.name === name && isBefore(item.span, span),
-      );
-      const outer = inner;
-      const operator = signatureOf(unit, () => (isDeclared ? inner : outer));
-      inner = bind(inner, [name], () => operator);
-      operator.body();
-    }
+    const declared = declaredAbove(unit, expression, env).filter((other) => !isBefore(other.span, span));
+    const names = declared.map((other) => sourceName(other.name));
+    scopes.set(
+      unit,
+      bind(inner, names, (index) => operators.get(declared[index] as Definition) as Operand),
+    );
+    inner = bind(inner, [name], () => operators.get(unit) ?? constantLevel);
+  }
+  for (const unit of units) {
+    operators.get(unit)?.body();
+    if (unit.type !== 'instance') continue;
+    const withParameters = bind(scopes.get(unit) as LevelEnvironment, namesOf(unit.parameters));
+    // An operator may appear here without its arguments.
+    for (const { value } of unit.substitutions)
+      if (value.type !== 'apply' || value.arguments.length > 0) levelOf(value, withParameters);
   }
   return levelOf(body, inner);
+}
+
+/** The definitions of a LET that are declared RECURSIVE above one of its units. */
+function declaredAbove(
+  unit: { readonly span: Span },
+  { definitions, span: letSpan }: Let,
+  { scope }: LevelEnvironment,
+): readonly Definition[] {
+  const above = scope.module.recursive.filter(({ span }) => isBefore(span, unit.span));
+  const isInside = (inner: Span, outer: Span): boolean => !isBefore(inner, outer) && !isBefore(outer, inner);
+  const own = above.filter(
+    ({ span }) => isInside(span, letSpan) && !definitions.some((other) => isInside(span, other.span)),
+  );
+  // A LET that was built around a subexpression does not span its declarations.
+  return definitions.filter((other) =>
+    (other === unit ? above : own).some(({ name }) => name === sourceName(other.name)),
+  );
 }
 
 function namesOf(parameters: readonly { readonly name: string }[]): readonly string[] {
