@@ -137,9 +137,12 @@ export const formulaShortcuts: Readonly<Record<string, Shortcut>> = {
     const copies = hasForm(bag, 'map') && bag.patch.size === 0 ? bag.source.copies() : maxCopies;
     return copies < maxCopies ? copies : undefined;
   },
-  /** `[x \in domain |-> f[x]]` */
-  restrict(domain: Operand, getFunction: () => Operand) {
+  /** `[x \in domain |-> f[x]]`. An empty domain must not evaluate f, which could warn or fail. */
+  restrict(domain: Operand, getFunction: () => Operand, isEvaluated: boolean) {
     if (!hasForm(domain, 'set') || domain.source.variable.kind !== 'map') return undefined;
+    // The patch may remove as many elements as it has entries.
+    for (let count = 0; !isEvaluated && count <= domain.patch.size; count++)
+      if (domain.source.hasCount(count)) return undefined;
     const f = getFunction();
     const { variable, side } = domain.source;
     if (!hasForm(f, 'map') || f.source.variable !== variable || f.source.side !== side) return undefined;

@@ -158,7 +158,11 @@ function writeRestriction(
   const original = w.thunk({ ...formula, bounds: [{ ...bound, set }] }, (inner, same) =>
     writePlain(inner, same, asConcrete),
   );
-  return w.temporary(`${w.call('restrict', w.value(set), w.thunk(f))} ?? (${original})()`);
+  const isEvaluated =
+    f.op === 'variable' || (f.op === 'local' && w.analysis.strictDependencies(bound.set).has(f.local));
+  return w.temporary(
+    `${w.call('restrict', w.value(set), w.thunk(f), String(isEvaluated))} ?? (${original})()`,
+  );
 }
 
 /** `s \subseteq T`, `s \in SUBSET T` and `f \in [S -> T]` as quantifiers, for a variable and a constant type. */
