@@ -1,6 +1,6 @@
 import { unassignedRemedy } from '../diagnose/unassigned.js';
 import { completionTest, leadingTest } from '../incremental/plan-tests.js';
-import { builtin, type Formula, type Local } from '../ir/formula.js';
+import { builtin, type Formula, type Local, splitBounds } from '../ir/formula.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
@@ -220,6 +220,9 @@ export function writeCompose(w: CodeWriter, { left, right }: Formula<'compose'>)
   return reachesCode(stepWriter, plan, { onState, keptVariables: w.analysis.reads(right).now });
 }
 
+/** A symbolic set, such as `[a : S, b : T]`, is expanded up to this size. The sizes of nested ones multiply. */
+export const maxSymbolicElements = 256;
+
 /** The names that are bound to constants. */
 export type Constants = ReadonlySet<Local>;
 
@@ -229,6 +232,7 @@ export type Constants = ReadonlySet<Local>;
  * each leaf's successor function to `add`, followed by the arguments that `memoCode` generates.
  *
  * @param memoCode undefined if the leaves are not memoized
+ * @param room code for the factor by which symbolic sets may still multiply the leaves
  */
 export function writeLeaves(
   w: CodeWriter,
@@ -236,35 +240,52 @@ export function writeLeaves(
   target: Pick<PlanContext, 'onState' | 'choices'>,
   memoCode: ((inner: CodeWriter, plan: Plan, constants: Constants) => string) | undefined,
   constants: Constants = new Set(),
+  room: string = String(maxSymbolicElements),
 ): void {
   const isConstant = (formula: Formula): boolean => w.analysis.isConstant(formula, constants);
   if (plan.step === 'either') {
-    for (const branch of plan.branches) writeLeaves(w, branch, target, memoCode, constants);
-  } else if (plan.step === 'each' && isConstant(plan.bound.set) && isSmallSet(plan.bound.set)) {
+    for (const branch of plan.branches) writeLeaves(w, branch, target, memoCode, constants, room);
+  } else if (plan.step === 'each' && isConstant(plan.bound.set)) {
     const bound = new Set([...constants, ...plan.bound.locals]);
-    writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, target, memoCode, bound));
+    const expand = (left: string): void =>
+      writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, target, memoCode, bound, left));
+    if (isExplicitSet(plan.bound.set)) return expand(room);
+    // Only memoization gains from more leaves, and a trace asks for one step at a time.
+    if (memoCode === undefined || w.followsTraces) return writeLeaf(w, plan, target, memoCode, constants);
+    const size = `${w.call('sizeOf', w.value(plan.bound.set))} ** ${splitBounds([plan.bound]).length}`;
+    const left = w.temporary(`${room} / ${size}`, 'room');
+    w.block(`if (${left} >= 1)`, () => expand(left));
+    w.block('else', () => writeLeaf(w, plan, target, memoCode, constants));
   } else if (plan.step === 'when' && isConstant(plan.condition)) {
     w.block(`if (${w.boolean(plan.condition)})`, () =>
-      writeLeaves(w, plan.next, target, memoCode, constants),
+      writeLeaves(w, plan.next, target, memoCode, constants, room),
     );
   } else if (plan.step === 'bind' && plan.definitions.every(({ body }) => isConstant(body))) {
     withDefinitions(w, plan.definitions, (inner) =>
-      writeLeaves(inner, plan.next, target, memoCode, constants),
+      writeLeaves(inner, plan.next, target, memoCode, constants, room),
     );
-  } else {
-    for (const part of memoCode === undefined ? [plan] : splitDisjuncts(plan)) {
-      const write = (inner: CodeWriter): undefined => {
-        inner.push(...declarationCode(w.state('y')));
-        const stepWriter = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
-        writePlan({ w: stepWriter, ...target }, part);
-      };
-      w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode?.(w, part, constants)});`);
-    }
+  } else writeLeaf(w, plan, target, memoCode, constants);
+}
+
+function writeLeaf(
+  w: CodeWriter,
+  plan: Plan,
+  target: Pick<PlanContext, 'onState' | 'choices'>,
+  memoCode: Parameters<typeof writeLeaves>[3],
+  constants: Constants,
+): void {
+  for (const part of memoCode === undefined ? [plan] : splitDisjuncts(plan)) {
+    const write = (inner: CodeWriter): undefined => {
+      inner.push(...declarationCode(w.state('y')));
+      const stepWriter = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
+      writePlan({ w: stepWriter, ...target }, part);
+    };
+    w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode?.(w, part, constants)});`);
   }
 }
 
-/** False for the kinds of sets that tend to be large or infinite. */
-function isSmallSet(set: Formula): boolean {
-  if (set.op === 'call') return isSmallSet(set.definition.body);
+/** False for the kinds of sets that are not enumerated when they are built, and so may be huge or infinite. */
+function isExplicitSet(set: Formula): boolean {
+  if (set.op === 'call') return isExplicitSet(set.definition.body);
   return !isSymbolicSet(set) && (set.op !== 'builtin' || !infiniteSets.has(set.name));
 }

@@ -55,9 +55,6 @@ class OneElement {
   }
 }
 
-/** A longer loop over a computed set is cheaper to record whole. */
-const maxSplitElements = 16;
-
 /** Learns the steps of the actions, and replays them in TLC's order. */
 export class Actions {
   /** The steps that {@link expand} has found. */
@@ -100,8 +97,12 @@ export class Actions {
     return this.#count;
   }
 
-  /** Called by generated code: the elements that this evaluation visits in an `\E`. */
-  choices(set: Operand, span: Span): ArrayLike<ConcreteValue> {
+  /**
+   * Called by generated code: the elements that this evaluation visits in an `\E`.
+   *
+   * @param maxSplitElements the size up to which the elements get trees of their own, if the set is not a variable
+   */
+  choices(set: Operand, maxSplitElements: number, span: Span): ArrayLike<ConcreteValue> {
     const { facts, trees } = this.#tables;
     const source = sourceOf(set);
     const elements = source === undefined ? elementsOf(force(set), span) : [];

@@ -1,4 +1,4 @@
-import { type PlanContext, writeLeaves } from '../codegen/plan.js';
+import { maxSymbolicElements, type PlanContext, writeLeaves } from '../codegen/plan.js';
 import {
   arrayCode,
   assemble,
@@ -33,8 +33,13 @@ export interface SearchCode {
   readonly symmetry: (() => Value) | undefined;
 }
 
-const choices: PlanContext['choices'] = (w, set) =>
-  `${w.import('actions')}.choices(${w.value(set)}, ${w.span(set.span)})`;
+/** A longer loop over a computed set is cheaper to record whole. */
+const maxComputedElements = 16;
+
+const choices: PlanContext['choices'] = (w, set) => {
+  const maxElements = w.analysis.isConstant(set) ? maxSymbolicElements : maxComputedElements;
+  return `${w.import('actions')}.choices(${w.value(set)}, ${maxElements}, ${w.span(set.span)})`;
+};
 
 export function emitSearch(lowered: Lowered, { actionPaths = [] }: Engine): Code {
   const w = createDeltaWriter(lowered);

@@ -11,7 +11,7 @@ type Operation = (a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknow
 /** The functions of `codegen/runtime.ts` that have no shortcut, and depend on nothing but their operands. */
 const pureFunctions: readonly string[] = `elementsOf elementsOfTuple fail filterOf functionFrom functionSet
   internFunction interval isBetween lazyFunction pairOf productOf recordSet recordWithLazyFields requireBoolean setOf
-  shapeOn sortedSet tupleOf unionOfParts`.split(/\s+/);
+  shapeOn sizeOf sortedSet tupleOf unionOfParts`.split(/\s+/);
 
 /** Counts operations. Without the result caches of the memoizing engine, one evaluation can take exponentially longer. */
 export interface Fuel {
