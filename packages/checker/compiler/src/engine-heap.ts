@@ -13,18 +13,6 @@ import { type InternTable, positionIn, type WithTable, wordOf } from './values/i
 import { isIn } from './values/primitives.js';
 import { type ConcreteValue, type InternedValue, isEnumerated, isFunction } from './values/types.js';
 
-/** By `Engine.successor`, which copies of an engine share. */
-const heaps = new WeakMap<Int32Array, EngineHeap>();
-
-/** Undefined unless the engine encodes each variable as one interned value. */
-export function heapOf({ successor }: Engine): EngineHeap | undefined {
-  return heaps.get(successor);
-}
-
-export function attachHeap({ successor }: Engine, table: InternTable, createEngine: () => Engine): void {
-  heaps.set(successor, new EngineHeap(table, createEngine));
-}
-
 /** The interned values of an engine. */
 export class EngineHeap {
   /** Creates an engine for the same model, whose heap has only the constants. */

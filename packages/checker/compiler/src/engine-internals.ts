@@ -1,33 +1,27 @@
 import type { Engine } from './engine.js';
+import type { EngineHeap } from './engine-heap.js';
+import type { Lowered } from './ir/model.js';
 import type { ConcreteValue } from './values/types.js';
 
 /** Encodes a state into `Engine.successor`. `build` runs with the engine's intern table. It may throw `RestartSearch`. */
 export type Encoder = (build: () => readonly ConcreteValue[]) => void;
 
-/** What only this package may know of an engine. */
-interface Internals {
-  readonly encode: Encoder;
+/** What only Synod may know of an engine. */
+interface Capabilities {
+  /** The buffer of the engine that has them. A copy with another one has another encoding, and so has none. */
+  readonly successor: Int32Array;
+  readonly encode?: Encoder;
+  readonly heap?: EngineHeap;
   /** How often a memoizing engine has evaluated an action. */
   readonly misses?: () => number;
-}
-
-/** By `Engine.successor`, which copies of an engine share. */
-const internals = new WeakMap<Int32Array, Internals>();
-
-export function attachInternals({ successor }: Engine, fields: Internals): void {
-  internals.set(successor, fields);
-}
-
-export function encoderOf({ successor }: Engine): Encoder {
-  return (internals.get(successor) as Internals).encode;
-}
-
-export function missesOf({ successor }: Engine): number {
-  return internals.get(successor)?.misses?.() ?? 0;
+  /** The source from which learned deltas compile the model again. */
+  readonly model?: { readonly lowered: Lowered; readonly plain: Engine };
+  readonly walks?: WalkSupport;
 }
 
 /** What random walks need of a compiled engine. */
 export interface WalkSupport {
+  readonly engine: Engine;
   /** Together they emit what `Engine.next` does. They must be called through `EngineHeap.enter`. */
   readonly disjuncts: () => readonly Engine['next'][];
   readonly memoBytes: () => number;
@@ -35,5 +29,30 @@ export interface WalkSupport {
   readonly resume: () => Engine | undefined;
 }
 
-/** By the engine itself, so that a copy with other checks or actions has none. */
-export const walkSupport: WeakMap<Engine, WalkSupport> = new WeakMap();
+/** A spread copies this field, and the public type does not show it. */
+const field = Symbol('capabilities');
+
+export function capabilitiesOf(engine: Engine): Partial<Capabilities> {
+  const capabilities = (engine as { readonly [field]?: Capabilities })[field];
+  return capabilities?.successor === engine.successor ? capabilities : {};
+}
+
+/** Copies that were made earlier do not get them. */
+export function addCapabilities(engine: Engine, added: Partial<Capabilities>): void {
+  Object.assign(engine, { [field]: { ...capabilitiesOf(engine), ...added, successor: engine.successor } });
+}
+
+export function encoderOf(engine: Engine): Encoder {
+  return capabilitiesOf(engine).encode as Encoder;
+}
+
+/** Undefined unless the engine encodes each variable as one interned value. */
+export function heapOf(engine: Engine): EngineHeap | undefined {
+  return capabilitiesOf(engine).heap;
+}
+
+/** A copy has none, because it may have other checks or actions. */
+export function walkSupportOf(engine: Engine): WalkSupport | undefined {
+  const { walks } = capabilitiesOf(engine);
+  return walks?.engine === engine ? walks : undefined;
+}

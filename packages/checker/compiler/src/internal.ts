@@ -9,7 +9,8 @@ export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
 export { defineExpression } from './define-expression.js';
-export { type EngineHeap, heapOf, internedValues } from './engine-heap.js';
+export { type EngineHeap, internedValues } from './engine-heap.js';
+export { heapOf } from './engine-internals.js';
 export {
   type Call,
   type CallPath,

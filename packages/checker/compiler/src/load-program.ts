@@ -6,8 +6,8 @@ import { bindInternTable, canResume, copyConstants, createTable, runCode } from 
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
-import { attachHeap } from './engine-heap.js';
-import { attachInternals, walkSupport } from './engine-internals.js';
+import { EngineHeap } from './engine-heap.js';
+import { addCapabilities, type WalkSupport } from './engine-internals.js';
 import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
@@ -82,13 +82,17 @@ function instantiate(
   const plainMemoizer = lazily(() => new Memoizer(layout));
   const { engine, parts } = createEngine(program.code, data, withTable, layout, plainMemoizer);
   // Likewise, a saved state would keep the engine's views alive.
-  attachHeap(engine, table, instantiate.bind(undefined, program, undefined, table));
+  addCapabilities(engine, {
+    heap: new EngineHeap(table, instantiate.bind(undefined, program, undefined, table)),
+  });
   const walkable = (finished: Engine): Engine => {
-    walkSupport.set(finished, {
+    const walks: WalkSupport = {
+      engine: finished,
       disjuncts: () => parts.leaves.map(({ run }) => run),
       memoBytes: () => plainMemoizer().usage.bytes,
       resume: () => (canResume(table, data) ? instantiate(program, undefined, table, true) : undefined),
-    });
+    };
+    addCapabilities(finished, { walks });
     return finished;
   };
   if (!data.isMemoized) return walkable(engine);
@@ -190,7 +194,7 @@ function createEngine(
     encode: (values) => withTable(() => encode(values, write)),
     operator: (operatorName) => operators()(operatorName),
   };
-  attachInternals(engine, {
+  addCapabilities(engine, {
     encode: (build) => withTable(() => build().forEach((value, index) => write[index]?.(value))),
   });
   return { engine, parts };

@@ -160,7 +160,8 @@ export class AdaptiveSearch {
       return undefined;
     }
     const type = typeof end === 'string' ? end : end.reason.type;
-    const isOwnError = typeof end !== 'string' && 'error' in end.reason && end.reason.error !== deltas.audit.error;
+    const isOwnError =
+      typeof end !== 'string' && 'error' in end.reason && end.reason.error !== deltas.audit.error;
     // The memoizing engine may need less memory for the same states.
     if (isOwnError || type === 'memory') {
       this.giveUp(new GiveUp(type), memoizing, type === 'memory');

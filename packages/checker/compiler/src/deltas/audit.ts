@@ -1,7 +1,7 @@
 import { EvaluationError, key } from '@synod/tla';
 import type { Engine, StepPredicate } from '../engine.js';
-import { type EngineHeap, heapOf } from '../engine-heap.js';
-import { encoderOf } from '../engine-internals.js';
+import type { EngineHeap } from '../engine-heap.js';
+import { encoderOf, heapOf } from '../engine-internals.js';
 import { forEachSuccessor } from '../search/successors.js';
 import type { Ending, PathState } from '../search/types.js';
 import type { InternTable } from '../values/intern-table.js';

@@ -1,6 +1,6 @@
 import type { TlaValue } from '@synod/tla';
 import { bindInternTable } from '../codegen/run.js';
-import { missesOf } from '../engine-internals.js';
+import { capabilitiesOf } from '../engine-internals.js';
 import type { BreadthFirstSearch } from '../search/breadth-first.js';
 import { fromTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
@@ -37,7 +37,7 @@ export function memoizingCounters(search: BreadthFirstSearch, texts: readonly st
   return {
     states: seen.rows,
     generated,
-    misses: missesOf(engine),
+    misses: capabilitiesOf(engine).misses?.() ?? 0,
     initialStates,
     queued,
     limit,

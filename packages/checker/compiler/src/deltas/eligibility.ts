@@ -1,4 +1,5 @@
 import type { Engine } from '../engine.js';
+import { addCapabilities, capabilitiesOf } from '../engine-internals.js';
 import type { Lowered } from '../ir/model.js';
 import { reductionsOf, withReductionsOf } from '../search/state-keys.js';
 import type { EngineExploreOptions } from '../search/types.js';
@@ -9,13 +10,10 @@ export interface EligibleModel {
   readonly plain: Engine;
 }
 
-/** By `Engine.forSearch`, which copies of an engine share. */
-const models = new WeakMap<() => Engine, EligibleModel>();
-
 /** Lets searches of this engine compile its model again, for learned deltas. */
 export function allowDeltas(plain: Engine, lowered: Lowered): void {
   if (plain.forSearch !== undefined && lowered.next !== undefined)
-    models.set(plain.forSearch, { plain, lowered });
+    addCapabilities(plain, { model: { plain, lowered } });
 }
 
 /** The model of an engine, unless the search needs something that learned deltas do not provide. */
@@ -23,9 +21,10 @@ export function modelForDeltas(
   engine: Engine,
   { steps, depthFirst, check, threads }: EngineExploreOptions,
 ): EligibleModel | undefined {
-  const model = engine.forSearch && models.get(engine.forSearch);
-  if (model === undefined || steps === true || depthFirst === true || check?.until !== undefined)
-    return undefined;
+  const { model } = capabilitiesOf(engine);
+  // A copy with its own `forSearch` may search another model.
+  if (model === undefined || model.plain.forSearch !== engine.forSearch) return undefined;
+  if (steps === true || depthFirst === true || check?.until !== undefined) return undefined;
   // The caller waits for its workers, so it wants them to do the search.
   if (threads?.worth === 0) return undefined;
   const plain = withReductionsOf(reductionsOf(engine), model.plain);

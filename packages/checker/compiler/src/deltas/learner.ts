@@ -104,7 +104,10 @@ export class Learner {
     const { facts, cursor } = this.tables;
     const entries = facts.variables.flatMap((variable): readonly Entry[] => {
       const list = cursor.list(variable, 0);
-      const old = Array.from(list.subarray(1, 1 + (list[0] as number)), (fact) => facts.slotOf[fact] as number);
+      const old = Array.from(
+        list.subarray(1, 1 + (list[0] as number)),
+        (fact) => facts.slotOf[fact] as number,
+      );
       const value = fromTla(state[variable.index] as TlaValue);
       return [...old.map((slot): Entry => [slot, undefined]), ...facts.split(variable, value)];
     });

@@ -1,6 +1,6 @@
 import { bindInternTable } from '../codegen/run.js';
 import { type Engine, RestartSearch } from '../engine.js';
-import { attachInternals, encoderOf } from '../engine-internals.js';
+import { addCapabilities, encoderOf } from '../engine-internals.js';
 import { type MemoizableProgram, memoizeChecks } from '../memo/checks.js';
 import { createCanonicalizer } from '../search/canonicalizer.js';
 import { copierFrom } from '../values/copy.js';
@@ -87,7 +87,7 @@ function engineFor(
       createCanonicalizer(symmetry, memoizer.layout, withTable, false, { variables, onAsymmetry: restart });
     const share = (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) });
     const encode = encoderOf(instance.engine);
-    attachInternals(instance.engine, {
+    addCapabilities(instance.engine, {
       encode: (build) => restartOnOverflow(() => encode(build)),
       misses: () => successors.misses,
     });

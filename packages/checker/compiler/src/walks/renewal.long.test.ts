@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compiledUnits } from '../../test/support.js';
 import type { Engine } from '../engine.js';
-import { heapOf } from '../engine-heap.js';
+import { heapOf } from '../engine-internals.js';
 import { simulateEngine } from '../search/simulate.js';
 
 /** Every step leaves kilobytes of garbage. */

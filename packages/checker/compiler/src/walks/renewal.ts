@@ -1,7 +1,7 @@
 // An engine frees neither values nor memoized results, so a simulation moves to a new one from time to time.
 import type { Engine } from '../engine.js';
-import { type EngineHeap, heapOf } from '../engine-heap.js';
-import { type WalkSupport, walkSupport } from '../engine-internals.js';
+import type { EngineHeap } from '../engine-heap.js';
+import { heapOf, type WalkSupport, walkSupportOf } from '../engine-internals.js';
 import { isStressTest } from '../platform.js';
 
 const garbageBytes = isStressTest ? 2 ** 12 : 24 * 2 ** 20;
@@ -17,13 +17,13 @@ export class Renewal {
 
   /** Undefined for an engine that the caller has built or changed, because a new one would lack the changes. */
   static of(engine: Engine): Renewal | undefined {
-    return walkSupport.has(engine) ? new Renewal(engine) : undefined;
+    return walkSupportOf(engine) && new Renewal(engine);
   }
 
   private constructor(engine: Engine) {
     this.#first = heapOf(engine) as EngineHeap;
     this.#heap = this.#first;
-    this.#support = walkSupport.get(engine) as WalkSupport;
+    this.#support = walkSupportOf(engine) as WalkSupport;
     this.#maxBytes = this.#bytes + garbageBytes;
   }
 
@@ -50,7 +50,7 @@ export class Renewal {
     for (const state of live) state.set(heap.copyState(this.#heap, state));
     this.liveBytes = heap.bytes - constantBytes;
     this.#heap = heap;
-    this.#support = walkSupport.get(engine) as WalkSupport;
+    this.#support = walkSupportOf(engine) as WalkSupport;
     // The factor keeps the copying proportional to the walking.
     this.#maxBytes = 2 * this.#bytes + garbageBytes;
     return engine;

@@ -1,6 +1,6 @@
 import type { Engine } from '../engine.js';
-import { type EngineHeap, heapOf } from '../engine-heap.js';
-import { type WalkSupport, walkSupport } from '../engine-internals.js';
+import type { EngineHeap } from '../engine-heap.js';
+import { heapOf, type WalkSupport, walkSupportOf } from '../engine-internals.js';
 import { type CheckOptions, selectChecks } from '../search/checks.js';
 import { createExpander, type Expander } from '../search/expand.js';
 import type { SearchFailure } from '../search/failure.js';
@@ -81,7 +81,7 @@ export class Stepper {
 
   /** The disjuncts of Next. Only an engine straight from the compiler has them. */
   get disjuncts(): readonly Engine['next'][] {
-    return (this.#disjuncts ??= (walkSupport.get(this.engine) as WalkSupport).disjuncts());
+    return (this.#disjuncts ??= (walkSupportOf(this.engine) as WalkSupport).disjuncts());
   }
 
   /** A repeatable stand-in for a clock: only differences have a meaning. */

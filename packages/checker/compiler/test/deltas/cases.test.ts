@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { walkSupportOf } from '../../src/engine-internals.js';
 import { engineOf, expectSameResults, exploreForced, modelOf } from './support.js';
 
 const { raw } = String;
@@ -178,4 +179,92 @@ Next == \E s \in SUBSET (1..${size}) : s \subseteq {x, 1} /\ x' = Cardinality(s)
     2,
     usedLearnedDeltas,
   ]);
+});
+
+describe('an evaluation that fails', () => {
+  const model = (next: string, check = 'TRUE', cfg = '') =>
+    modelOf(
+      raw`VARIABLES mail, sent
+Init == mail = <<>> /\ sent = {}
+Post(k) == k \notin DOMAIN mail /\ mail' = mail @@ (k :> 1) /\ sent' = {k}
+Next == \E k \in {2, 3, 5, 7} : ${next}
+Check == ${check}
+Prop == [][Check']_mail`,
+      cfg,
+    );
+  const late = raw`k < 7 \/ DOMAIN mail # {2, 3}`;
+  const asserting = raw`Assert(${late}, "full") /\ Post(k)`;
+  const dividing = raw`1 \div (3 - Cardinality(DOMAIN mail)) >= 0`;
+
+  it.each([
+    ['an Assert', model(asserting)],
+    ['a CHOOSE', model(raw`(CHOOSE b \in BOOLEAN : ${late}) \in BOOLEAN /\ Post(k)`)],
+    ['an invariant', model('Post(k)', dividing, 'INVARIANT Check')],
+    ['a property', model('Post(k)', dividing, 'PROPERTY Prop')],
+    ['a constraint', model('Post(k)', dividing, 'CONSTRAINT Check')],
+  ])('is reported without handing over: %s', async (_, failing) => {
+    expect(await expectSameResults(failing)).toMatchObject({
+      plain: { ending: { type: 'error' } },
+      usedDeltas: true,
+    });
+  });
+
+  it('comes after a violation in an earlier successor of the same state', async () => {
+    const failing = model(asserting, 'DOMAIN mail # {2, 3, 5}', 'INVARIANT Check');
+    expect(await expectSameResults(failing)).toMatchObject({
+      plain: { ending: { type: 'invariant' } },
+      usedDeltas: true,
+    });
+  });
+
+  it('is reported if the states do not fit in the memoizing engine', async () => {
+    const post = modelOf(raw`VARIABLES mail, sent
+Init == mail = [m \in [box : 1..200, size : {"small", "large"}] |-> 0] /\ sent = 0
+Next == \E b \in 201..207, s \in {"small", "large"} : LET m == [box |-> b, size |-> s] IN
+  m \notin DOMAIN mail /\ Assert(sent < 5, "full") /\ mail' = mail @@ (m :> 1) /\ sent' = sent + 1`);
+    const search = async (handOverAt: number) =>
+      (await exploreForced(await engineOf(post), { handOverAt }, { memory: 2 ** 22, sampleSize: 0 })).ending;
+    expect(await search(0)).toMatchObject({ type: 'memory' });
+    expect(await search(Infinity)).toMatchObject({ type: 'error', path: { length: 6 } });
+  });
+});
+
+it.each([
+  [raw`DOMAIN count \subseteq {"a"}`, 0],
+  ['TRUE', 1],
+])('warns about an EXCEPT in a restriction only if it is evaluated: %s', async (guard, warnings) => {
+  const units = raw`VARIABLES count, n
+Init == count = <<>> /\ n = 0
+Next == \/ \E k \in {"a", "b"} : count' = (k :> 1) @@ count /\ n' = n
+        \/ ${guard} /\ count' = [k \in DOMAIN count |-> [count EXCEPT !["a"] = 2][k]] /\ n' = 1 - n`;
+  const result = await exploreForced(await engineOf(modelOf(units)), {});
+  expect(result.warnings ?? []).toHaveLength(warnings);
+  expect((await expectSameResults(modelOf(units))).usedDeltas).toBe(true);
+});
+
+describe('a choice from a constant set', () => {
+  const model = (choice: string, value: string) =>
+    modelOf(
+      raw`VARIABLE mail
+Init == mail = {}
+Next == ${choice} : Cardinality(mail) < 2 /\ mail' = mail \cup {${value}}`,
+      'CHECK_DEADLOCK FALSE',
+    );
+
+  it.each([
+    [raw`\E b \in 1..9, s \in BOOLEAN`, '<<b, s>>', 18],
+    [raw`\E m \in [box : 1..9, large : BOOLEAN]`, 'm', 18],
+    [raw`\E m \in [box : {b \in 1..18 : b % 2 = 0}, large : BOOLEAN]`, 'm', 18],
+    [raw`\E <<b, s>> \in (1..9) \X BOOLEAN`, '<<s, b>>', 18],
+    [raw`\E m \in [S -> BOOLEAN]`, 'm', 8],
+    [raw`\E m \in SUBSET S`, 'm', 8],
+    [raw`\E m \in [box : {}]`, 'm', 0],
+    [raw`\E m \in [box : 1..257]`, 'm.box % 3', 1],
+    [raw`\E m, n \in [box : 1..17]`, '(m.box + n.box) % 3', 1],
+    [raw`\E m \in [box : 1..17] : \E n \in [box : 1..17]`, '(m.box + n.box) % 3', 17],
+  ])('is split by the size of the set: %s', async (choice, value, leaves) => {
+    const engine = await engineOf(model(choice, value));
+    expect(walkSupportOf(engine)?.disjuncts()).toHaveLength(leaves);
+    await expectSameResults(model(choice, value), {}, () => [{}, { splitAt: 0 }, { handOverAt: 0 }]);
+  });
 });

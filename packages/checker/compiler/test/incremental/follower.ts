@@ -1,7 +1,8 @@
 import { EvaluationError, formatError, parseConfig, type TlaValue } from '@synod/tla';
 import { compileModel } from '../../src/compile.js';
 import type { Engine } from '../../src/engine.js';
-import { type EngineHeap, heapOf } from '../../src/engine-heap.js';
+import type { EngineHeap } from '../../src/engine-heap.js';
+import { heapOf } from '../../src/engine-internals.js';
 import { withSuccessorQuery } from '../../src/plan/query/operators.js';
 import { loadModules } from '../../src/resolve/load-modules.js';
 
