@@ -72,7 +72,7 @@ export async function parseCheck(args: readonly string[]): Promise<CheckRequest 
     tracesOnly: traceFlag ?? (hasTraceEngine && !startsWithModel ? '--engine' : undefined),
     notForModels: unknownTo('explore').find((option) => !isIn(forSeveralFiles, option))?.flag,
     notForRows: unknownTo('check')[0]?.flag,
-    needsRows: given.some((option) => isIn(forSeveralFiles, option)),
+    isMultiModelRun: given.some((option) => isIn(forSeveralFiles, option)),
   };
 }
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { audited } from '../src/causal/audit.js';
+import { searchWithCausalPasses } from '../src/causal/audit.js';
 import { failedPass } from '../src/causal/failed-pass.js';
 import { ProcessLogs } from '../src/causal/process-logs.js';
 import { reportRun } from '../src/run/report-run.js';
@@ -39,7 +39,7 @@ describe.each([0, 5000])('if each reading of the clock adds %i ms', (tickMs) => 
       const onSuspicion = vi.fn<() => void>();
       let now = 0;
       vi.spyOn(performance, 'now').mockImplementation(() => (now += tickMs));
-      const { report } = audited(
+      const { report } = searchWithCausalPasses(
         { log, model, files, options: {}, onSuspicion },
         () => new ProcessLogs(files).add(log.events),
         ({ onPair }) => {

@@ -4,18 +4,18 @@ import type { Emit } from '../engine.js';
 import type { Span } from '../parse/syntax.js';
 import { elementsOf } from '../values/primitives.js';
 import type { ConcreteValue } from '../values/types.js';
+import { Bailout } from './bailout.js';
 import type { Entry } from './facts.js';
-import { GiveUp } from './give-up.js';
 import type { Source, Tables } from './source.js';
-import { force, type Operand, StandIn, sourceOf } from './stand-in.js';
-import { type Frame, newFrame, type Question, type Unit } from './trees.js';
+import { force, type Operand, sourceOf, TrackedValue } from './tracked-value.js';
+import { type CachedQuery, type Frame, type MemoizedFunction, newFrame } from './trees.js';
 
 /** A disjunct of Next. In place of an encoded state, it takes a side of the cursor. */
 export type Action = (side: number, unused: number, emit: Emit) => void;
 
 /** An `\E` of an action that has a tree for each element: for each fact of a source, or for each index below `count`. */
 interface Loop {
-  readonly unit: Unit;
+  readonly memoized: MemoizedFunction;
   readonly source: Source | undefined;
   readonly count: number;
 }
@@ -39,7 +39,7 @@ interface Evaluation {
 
 const endOfBody = new Error('the chosen element has been evaluated');
 
-/** A generated loop reads `length` again after its body, and what follows the body belongs to another unit. */
+/** A generated loop reads `length` again after its body, and what follows the body belongs to another memoized function. */
 class OneElement {
   [index: number]: ConcreteValue;
   #hasStarted = false;
@@ -62,10 +62,10 @@ export class Actions {
   #count = 0;
   readonly #tables: Tables;
   readonly #addStep: (label: number, entries: readonly Entry[]) => number;
-  readonly #actions: Question[] = [];
+  readonly #actions: CachedQuery[] = [];
   readonly #loops: Loop[] = [];
   readonly #loopsByPath = new Map<number, number>();
-  /** The result of a unit is the offset of a list that ends with 0. An item is a step, or the complement of a loop. */
+  /** The result of a memoized function is the offset of a list that ends with 0. An item is a step, or the complement of a loop. */
   #results: Int32Array = new Int32Array(1024);
   #end = 1;
   #evaluation: Evaluation | undefined;
@@ -82,7 +82,7 @@ export class Actions {
 
   add(action: Action): void {
     const { trees } = this.#tables;
-    this.#actions.push(trees.question(trees.unit(() => this.#evaluate(action, []))));
+    this.#actions.push(trees.query(trees.memoize(() => this.#evaluate(action, []))));
   }
 
   /** Finds the steps from the cursor's state. @returns their number */
@@ -91,7 +91,7 @@ export class Actions {
     const actions = this.#actions;
     this.#count = 0;
     for (let i = 0; i < actions.length; i++) {
-      const result = trees.ask(actions[i] as Question);
+      const result = trees.ask(actions[i] as CachedQuery);
       if (result !== 0) this.#replay(result);
     }
     return this.#count;
@@ -123,12 +123,12 @@ export class Actions {
   }
 
   /** Called by generated code, with the next value of a variable. */
-  write(old: StandIn, value: Operand): void {
+  write(old: TrackedValue, value: Operand): void {
     const { facts, trees } = this.#tables;
     if (value === old || trees.frame !== this.#evaluation?.frame) return;
     const { variable } = old.source;
     const isUpdate =
-      value instanceof StandIn && value.source.variable === variable && value.form === old.form;
+      value instanceof TrackedValue && value.source.variable === variable && value.form === old.form;
     const changes = isUpdate ? value.changes() : this.#replacement(old.source, force(value) as ConcreteValue);
     for (const entry of changes) {
       const known = trees.frame.answers.get(2 * entry[0]);
@@ -173,10 +173,10 @@ export class Actions {
     const { node, answer, isSplit } = frame;
     source?.markScanned();
     return getOrCompute(this.#loopsByPath, lists.append(lists.append(node, answer), position), () => {
-      const unit = trees.unit((argument) =>
+      const memoized = trees.memoize((argument) =>
         this.#evaluate(action, [...choices, { position, argument, isSplit }]),
       );
-      return this.#loops.push({ unit, source, count }) - 1;
+      return this.#loops.push({ memoized, source, count }) - 1;
     });
   }
 
@@ -191,7 +191,7 @@ export class Actions {
     } catch (error) {
       if (error !== endOfBody) throw error;
     }
-    if (trees.frame !== frame) throw new GiveUp('an evaluation did not reach its loop', 'defect');
+    if (trees.frame !== frame) throw new Bailout('an evaluation did not reach its loop', 'defect');
     if (items.length === 0) return 0;
     const start = this.#end;
     this.#end += items.length + 1;
@@ -210,19 +210,19 @@ export class Actions {
     }
   }
 
-  #replayLoop({ unit, source, count }: Loop): void {
+  #replayLoop({ memoized, source, count }: Loop): void {
     const { cursor, trees } = this.#tables;
-    for (let index = 0; index < count; index++) this.#replay(trees.result(unit, index));
+    for (let index = 0; index < count; index++) this.#replay(trees.result(memoized, index));
     if (source === undefined) return;
     const list = cursor.list(source.variable, 0);
-    const { roots } = unit;
+    const { roots } = memoized;
     const isFiltered = source.filters.length > 0;
     for (let i = 1, last = list[0] as number; i <= last; i++) {
       const fact = list[i] as number;
       if (isFiltered && !source.passes(fact)) continue;
       // Most messages are not for this action, in any state.
       if (fact < roots.length && roots[fact] === ~0) continue;
-      const result = trees.result(unit, fact);
+      const result = trees.result(memoized, fact);
       if (result !== 0) this.#replay(result);
     }
   }

@@ -7,11 +7,11 @@ import type { SearchEnd } from '../search/state-search.js';
 import type { TlcRuntime } from '../search/tlc-runtime.js';
 import type { EngineExploreOptions, ExplorationProgress } from '../search/types.js';
 import { evaluationContext } from '../values/context.js';
+import { asBailout, Bailout } from './bailout.js';
 import { countersOf, memoizingCounters, sampleSize } from './counters.js';
 import type { EligibleModel } from './eligibility.js';
 import { DeltaEngine } from './engine.js';
 import { WrongKind } from './facts.js';
-import { asGiveUp, GiveUp } from './give-up.js';
 import { rowField } from './keys.js';
 import type { DeltaModel } from './learner.js';
 import type { Policy } from './policy.js';
@@ -56,7 +56,7 @@ export class AdaptiveSearch {
   #adopter: WeakRef<BreadthFirstSearch> | undefined;
   readonly #maxHeapBytes = heapLimit() / 4;
   readonly #isHeapFull = heapMonitor();
-  #hasGivenUp = false;
+  #hasBailedOut = false;
   #repeated = 0;
   #furthest: Counts | undefined;
 
@@ -78,7 +78,7 @@ export class AdaptiveSearch {
     const { policy, lowered } = this.#setup;
     if (this.#handOver !== undefined) return this.#copyStates(this.#handOver, memoizing);
     const attempt = this.#attempt;
-    const turn = this.#hasGivenUp
+    const turn = this.#hasBailedOut
       ? 'memoizing'
       : policy.turn(
           memoizingCounters(memoizing, lowered.texts),
@@ -87,22 +87,22 @@ export class AdaptiveSearch {
     memoizing.holdsWorkers = turn === 'undecided';
     if (turn === 'memoizing' || turn === 'undecided') return memoizing.step() ?? memoizing.limitMemory();
     try {
-      if (turn === 'give up') throw new GiveUp('the trees do not pay');
+      if (turn === 'bail out') throw new Bailout('the trees do not pay');
       if (attempt !== undefined) return this.#advance(attempt, memoizing);
       this.#start(this.#compile(memoizing));
     } catch (error) {
       if (error instanceof RestartSearch) throw error;
-      this.giveUp(asGiveUp(error), memoizing);
+      this.bailOut(asBailout(error), memoizing);
     }
     return undefined;
   }
 
   /** @param memoizing the search that continues, unless it is so far behind that a new one copies the states */
-  giveUp({ consequence, message }: GiveUp, memoizing?: BreadthFirstSearch, frees = false): void {
+  bailOut({ consequence, message }: Bailout, memoizing?: BreadthFirstSearch, frees = false): void {
     const attempt = this.#attempt;
     this.#attempt = undefined;
     this.finished = undefined;
-    this.#hasGivenUp = true;
+    this.#hasBailedOut = true;
     if (consequence === 'defect') {
       this.#furthest = undefined;
       const warning = `learned deltas failed their self-check, so the result was computed without them; please report this: ${message}`;
@@ -117,7 +117,7 @@ export class AdaptiveSearch {
 
   #compile(memoizing: BreadthFirstSearch): DeltaModel {
     const { plain, lowered, policy } = this.#setup;
-    if (!hasSharedKeys(memoizing.engine)) throw new GiveUp('the keys depend on the order of the search');
+    if (!hasSharedKeys(memoizing.engine)) throw new Bailout('the keys depend on the order of the search');
     const { shouldSplit, auditInterval } = policy;
     const sample = memoizing.sample(sampleSize);
     return {
@@ -140,9 +140,9 @@ export class AdaptiveSearch {
 
   #advance(attempt: Attempt, memoizing: BreadthFirstSearch): SearchEnd | undefined {
     const { model, deltas, search } = attempt;
-    if (this.#isHeapFull()) throw new GiveUp('the heap is full', 'drop');
+    if (this.#isHeapFull()) throw new Bailout('the heap is full', 'drop');
     if (deltas.learner.heapBytes > this.#maxHeapBytes)
-      throw new GiveUp('the values take too much of the heap');
+      throw new Bailout('the values take too much of the heap');
     let end: SearchEnd | undefined;
     try {
       end = deltas.learner.enter(() => search.step() ?? search.limitMemory());
@@ -164,7 +164,7 @@ export class AdaptiveSearch {
       typeof end !== 'string' && 'error' in end.reason && end.reason.error !== deltas.audit.error;
     // The memoizing engine may need less memory for the same states.
     if (isOwnError || type === 'memory') {
-      this.giveUp(new GiveUp(type), memoizing, type === 'memory');
+      this.bailOut(new Bailout(type), memoizing, type === 'memory');
       return undefined;
     }
     if (type !== 'complete') deltas.audit.confirmEnding(search.result(end).ending);

@@ -5,8 +5,8 @@ import { encoderOf, heapOf } from '../engine-internals.js';
 import { forEachSuccessor } from '../search/successors.js';
 import type { Ending, PathState } from '../search/types.js';
 import type { InternTable } from '../values/intern-table.js';
+import { Bailout } from './bailout.js';
 import { stepField } from './cursor.js';
-import { GiveUp } from './give-up.js';
 import type { Tables } from './source.js';
 import { Translator } from './translator.js';
 
@@ -59,12 +59,12 @@ export class Audit {
     }
   }
 
-  /** @throws GiveUp unless the plain engine has the same result */
+  /** @throws Bailout unless the plain engine has the same result */
   confirmCheck(select: SelectCheck, isStep: boolean, result: boolean): void {
     confirm('the value of a check', () => this.holds(select, isStep) === result);
   }
 
-  /** @throws GiveUp unless the plain engine takes exactly these steps from the cursor's state, in this order */
+  /** @throws Bailout unless the plain engine takes exactly these steps from the cursor's state, in this order */
   confirmSteps(steps: Int32Array): void {
     const { cursor } = this.#tables;
     const plain = this.#renewed();
@@ -79,7 +79,7 @@ export class Audit {
     });
   }
 
-  /** Replays the path of a counterexample. Its violation was confirmed when it was found. @throws GiveUp */
+  /** Replays the path of a counterexample. Its violation was confirmed when it was found. @throws Bailout */
   confirmEnding(ending: Ending): void {
     if (!('path' in ending)) return;
     const plain = this.#plain;
@@ -127,7 +127,7 @@ function findSuccessor(
       if (found === undefined && test(exclusion !== undefined)) found = plain.successor.slice();
     });
   } catch (error) {
-    if (found === undefined) throw new GiveUp(String(error), 'drop');
+    if (found === undefined) throw new Bailout(String(error), 'drop');
   }
   return found;
 }
@@ -137,8 +137,8 @@ function confirm(subject: string, agrees: () => boolean): void {
   try {
     if (agrees()) return;
   } catch (error) {
-    if (error instanceof RangeError) throw new GiveUp(String(error), 'drop');
+    if (error instanceof RangeError) throw new Bailout(String(error), 'drop');
     cause = ` (${String(error)})`;
   }
-  throw new GiveUp(`the plain evaluator disagrees on ${subject}${cause}`, 'defect');
+  throw new Bailout(`the plain evaluator disagrees on ${subject}${cause}`, 'defect');
 }

@@ -6,7 +6,7 @@ import { emptyList, PairTable } from './pair-table.js';
 const aspect = { type: 0, recordOrTuple: 1 } as const;
 
 /**
- * A lookup in a set compares its operand with other elements, and fails if their types differ. A stand-in reads no
+ * A lookup in a set compares its operand with other elements, and fails if their types differ. A tracked value reads no
  * other element, so it is exact only while all keys of a variable are comparable with each other.
  *
  * Two values are compared up to their first difference. So the keys are kept in a trie, and all branches of a node

@@ -1,7 +1,7 @@
 import { ensureCapacity } from '@synod/spec';
 import type { ConcreteValue } from '../values/types.js';
+import { Bailout } from './bailout.js';
 import type { Entry, Facts, Variable } from './facts.js';
-import { GiveUp } from './give-up.js';
 
 /** A row starts at a multiple of 8, so that 31 bits can address 32 GB. */
 const alignBits = 3;
@@ -23,34 +23,53 @@ const freed = new Uint16Array(0);
 /**
  * Stores states and steps, and spreads one of each over `Facts.cells`. A state is a row of facts: those of the fixed
  * slots, then a counted list for each open variable. Address 0 has no facts, and step 0 changes nothing.
+ *
+ * Invariant: side 0 (`cells[2 * slot]`) is the state at `address`, and side 1 (`cells[2 * slot + 1]`) is that state after
+ * `step`. Only {@link moveTo} writes cells. Stored rows and steps never change, so their addresses stay valid.
  */
 export class Cursor {
   address = 0;
+  /** An offset in `steps`. A step does not belong to one state: the trees replay it wherever they lead to it. */
   step = 0;
-  /** How often the state has changed, and how often the state or the step. */
+  /** Grows whenever side 0 may have changed. A cached value of that side is current if it was made at this count. */
   loads = 0;
+  /** Likewise for side 1. Every load is also a move. */
   moves = 0;
-  /** At n: the mask of the variables that have changed within the last n loads. */
+  /**
+   * At n: the mask of the variables that have changed within the last n loads.
+   * Invariant: entry 0 is 0, and each entry includes the one before. A mask may have too many bits, but never too few.
+   */
   readonly changedWithin: Int32Array = new Int32Array(historyLength);
-  /** The variables and the slots in which the two sides differ. */
+  /** The variables in which the two sides differ. It is 0 exactly if `changedCount` is. */
   stepMask = 0;
+  /**
+   * Invariant: the first `changedCount` entries are exactly the slots in which the two sides differ, sorted by variable and
+   * key. A write of the fact that a slot already has is not among them.
+   */
   readonly changed: Int32Array = new Int32Array(maxRowLength);
   changedCount = 0;
+  /** Append-only, but replaced when it grows. See {@link stepField}. */
   steps: Int32Array = new Int32Array(1024);
+  /** The size of all rows that were stored, including freed ones. */
   rowBytes = 0;
-  /** Called for each slot that a load changes. */
+  /** Called for each slot that a load changes, which keeps the hashes of `Keys` current. */
   onChange: (old: number, fact: number) => void = () => undefined;
   readonly #facts: Facts;
   readonly #open: readonly Variable[];
-  /** At `2 * variable + side`. */
+  /**
+   * At `2 * variable + side`: a count, and then that many facts in TLC's order. Those of a variable that is not open are empty.
+   * Invariant: the list of side 0 is current. That of side 1 is current only if the variable's `#listedAt` is `moves`.
+   */
   readonly #lists: Int32Array[];
   readonly #listedAt: Float64Array;
+  /** Invariant: a row lies within one segment, and only the last segment is written. */
   readonly #segments: Segment[] = [];
-  /** The fixed slots of side 0 in both widths, so that they can be copied as a block. */
+  /** The fixed slots of side 0 in both widths, so that they can be copied as a block. The narrow copy is valid while `#width` is 2. */
   readonly #fixed: Int32Array;
   readonly #narrowFixed: Uint16Array;
+  /** Where the next row starts in the last segment. */
   #end = 0;
-  /** The bytes of a fact in the last segment. */
+  /** The bytes of a fact in the last segment. It changes once, from 2 to 4, when a fact no longer fits in 16 bits. */
   #width = 2;
   #stepsEnd: number = stepField.writes;
 
@@ -65,7 +84,7 @@ export class Cursor {
   }
 
   addStep(label: number, entries: readonly Entry[]): number {
-    if (entries.length > maxRowLength) throw new GiveUp('a step is too large');
+    if (entries.length > maxRowLength) throw new Bailout('a step is too large');
     const step = this.#stepsEnd;
     let at = step + stepField.writes;
     const steps = (this.steps = ensureCapacity(this.steps, at + 2 * entries.length));
@@ -143,7 +162,7 @@ export class Cursor {
       const list = this.list(open[v] as Variable, 1);
       for (let i = 0, last = list[0] as number; i <= last; i++) row[at++] = list[i] as number;
     }
-    if (at - start > maxRowLength) throw new GiveUp('a state is too large');
+    if (at - start > maxRowLength) throw new Bailout('a state is too large');
     this.#end = (((at - 1) >> alignBits) + 1) << alignBits;
     this.rowBytes += (this.#end - start) * this.#width;
     return ((this.#segments.length - 1) << segmentBits) | (start >> alignBits);
@@ -154,7 +173,7 @@ export class Cursor {
     const width = this.#facts.values.length <= 0x10000 ? 2 : 4;
     const last = segments[segments.length - 1];
     if (last !== undefined && this.#width === width && this.#end + maxRowLength < segmentLength) return last;
-    if (segments.length === maxSegments) throw new GiveUp('the states have no more addresses', 'drop');
+    if (segments.length === maxSegments) throw new Bailout('the states have no more addresses', 'drop');
     const segment = width === 2 ? new Uint16Array(segmentLength) : new Int32Array(segmentLength);
     segments.push(segment);
     this.#width = width;

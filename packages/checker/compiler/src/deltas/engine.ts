@@ -4,13 +4,13 @@ import type { Property } from '../ir/model.js';
 import type { KeyedEngine } from '../search/state-keys.js';
 import { toTla } from '../values/convert.js';
 import { Audit, type SelectCheck } from './audit.js';
+import { Bailout, orBailout } from './bailout.js';
 import { stepField } from './cursor.js';
 import { WrongKind } from './facts.js';
-import { GiveUp, orGiveUp } from './give-up.js';
 import { rowField } from './keys.js';
 import { type DeltaModel, Learner } from './learner.js';
 import { emitProperty, type Predicate, type PropertyCode } from './program.js';
-import type { Question } from './trees.js';
+import type { CachedQuery } from './trees.js';
 
 /** A check on a state, or on a step. */
 type Holds = (states: Int32Array, at: number, to?: Int32Array, toAt?: number) => boolean;
@@ -22,7 +22,7 @@ const plainProbeCalls = 50;
 const maxProbeBytes = 64 * 2 ** 20;
 
 function mayBeEvaluationError(error: unknown): boolean {
-  return error instanceof GiveUp && error.consequence === 'continue' && !(error instanceof WrongKind);
+  return error instanceof Bailout && error.consequence === 'continue' && !(error instanceof WrongKind);
 }
 
 /**
@@ -110,7 +110,7 @@ export class DeltaEngine {
     const { learner } = this;
     const { plain } = this.#model;
     const steps: number[] = [];
-    orGiveUp(() =>
+    orBailout(() =>
       plain.init(() => steps.push(learner.enter(() => learner.stepTo(plain.decode(plain.successor, 0))))),
     );
     for (const step of steps) {
@@ -172,12 +172,12 @@ export class DeltaEngine {
     { isStep = false, isConstraint = false },
   ): Holds {
     const { cursor, trees } = this.learner.tables;
-    const question = this.learner.question(predicate as Predicate, isStep);
+    const query = this.learner.query(predicate as Predicate, isStep);
     return (states, at, to = states, toAt = at) => {
       cursor.moveTo(to[toAt] as number, to[toAt + 1] as number);
       let holds: boolean;
       try {
-        holds = trees.ask(question) === 1;
+        holds = trees.ask(query) === 1;
       } catch (error) {
         // This throws if the specification is at fault.
         if (mayBeEvaluationError(error)) this.audit.holds(select, isStep);
@@ -211,27 +211,27 @@ export class DeltaEngine {
     }));
   }
 
-  /** An error in a probe is an answer, and no reason to give up the search. So the plain engine decides all but TRUE. */
+  /** An error in a probe is an answer, and no reason to bail out. So the plain engine decides all but TRUE. */
   #probe(formula: Property, part: keyof PropertyCode, select: SelectCheck): Holds {
     const { learner } = this;
     const { cursor, trees } = learner.tables;
     const isStep = part === 'step';
     const maxBytes = learner.bytes + maxProbeBytes;
     let calls = 0;
-    let question: Question | undefined;
+    let query: CachedQuery | undefined;
     return (states, at, to = states, toAt = at) => {
       cursor.moveTo(to[toAt] as number, to[toAt + 1] as number);
       try {
         if (++calls === plainProbeCalls)
-          question = learner.question(
+          query = learner.query(
             (learner.load(emitProperty(this.#model.lowered, formula)) as PropertyCode)[part],
             isStep,
           );
-        if (calls % 1024 === 0 && learner.bytes > maxBytes) question = undefined;
+        if (calls % 1024 === 0 && learner.bytes > maxBytes) query = undefined;
         learner.refuel();
-        if (question !== undefined && learner.enter(() => trees.ask(question as Question)) === 1) return true;
+        if (query !== undefined && learner.enter(() => trees.ask(query as CachedQuery)) === 1) return true;
       } catch {
-        question = undefined;
+        query = undefined;
       }
       return this.audit.holds(select, isStep);
     };

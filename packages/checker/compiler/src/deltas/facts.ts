@@ -9,8 +9,8 @@ import {
   isTuple,
   type Shape,
 } from '../values/types.js';
+import { Bailout } from './bailout.js';
 import { ComparableKeys } from './comparable-keys.js';
-import { GiveUp } from './give-up.js';
 import { PairTable } from './pair-table.js';
 
 /** How a variable is split into facts. A `fixed` function keeps its domain. The slots of a `map` or a `set` come and go. */
@@ -33,7 +33,7 @@ export interface Variable {
 export type Entry = readonly [slot: number, value: ConcreteValue | undefined];
 
 /** A value does not fit the kind of its variable. */
-export class WrongKind extends GiveUp {
+export class WrongKind extends Bailout {
   readonly variable: number;
   readonly widerKind: Kind;
 
@@ -103,7 +103,7 @@ export class Facts {
     if (known !== 0) return known - 1;
     if (variable.isOpen && !this.#comparable.add(variable.index, key))
       throw new WrongKind(variable, 'scalar');
-    if (variable.slots.length > maxSlots) throw new GiveUp('a variable has too many distinct keys');
+    if (variable.slots.length > maxSlots) throw new Bailout('a variable has too many distinct keys');
     const slot = this.keys.push(key) - 1;
     this.variableOf = ensureCapacity(this.variableOf, slot + 1);
     this.ranks = ensureCapacity(this.ranks, slot + 1);

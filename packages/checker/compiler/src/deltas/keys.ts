@@ -5,9 +5,9 @@ import { wordOf } from '../values/intern-table.js';
 import { elementsOf } from '../values/primitives.js';
 import { GroupAction, type ValuePermutation } from '../values/symmetry.js';
 import type { ConcreteValue, InternedValue, Value } from '../values/types.js';
+import { Bailout } from './bailout.js';
 import { type Cursor, stepField } from './cursor.js';
 import type { Facts, Variable } from './facts.js';
-import { GiveUp } from './give-up.js';
 import type { Tables } from './source.js';
 
 /** A row of the seen set. The state is a step from a stored state, until it is stored itself. */
@@ -31,12 +31,12 @@ function groupOf(symmetry: Value | undefined): Group {
   if (symmetry === undefined) return { members: [{ apply: (value) => value }], between: new Int32Array(1) };
   const { wholeGroup } = new GroupAction(symmetry, 'least');
   const { size } = wholeGroup;
-  if (size > maxGroupSize) throw new GiveUp('the symmetry group is too large');
+  if (size > maxGroupSize) throw new Bailout('the symmetry group is too large');
   const members = wholeGroup.members();
   const points = [
     ...new Set(elementsOf(symmetry, unknownSpan).flatMap((map) => (map as InternedValue).shape.domain)),
   ];
-  if (points.some((point) => typeof point !== 'object')) throw new GiveUp('SYMMETRY permutes numbers');
+  if (points.some((point) => typeof point !== 'object')) throw new Bailout('SYMMETRY permutes numbers');
   const images = members.map((member) => points.map((point) => member.apply(point)));
   const indices = new Map(images.map((image, index) => [image.map(wordOf).join(), index]));
   const between = new Int32Array(size * size);
@@ -56,6 +56,9 @@ function mix(word: number): number {
 /**
  * Identifies states up to VIEW and SYMMETRY. Under each permutation, the hash of a state is a sum over its facts, so a
  * step updates it. The least hash suggests the permutation, and states are then compared fact by fact.
+ *
+ * Invariant: states that are equal up to VIEW and SYMMETRY get the same key, because they have the same hashes in another
+ * order. Equal keys decide nothing, so a collision costs time, but never loses a state.
  */
 export class Keys implements ExternalStates {
   readonly groupSize: number;
@@ -64,16 +67,22 @@ export class Keys implements ExternalStates {
   readonly #group: Group;
   /** By variable. */
   readonly #roles: Int32Array;
+  /** Invariant: in every stored state, each of these variables is its own image under every permutation. */
   readonly #watchedMask: number;
+  /** Those of the variables that are not open. */
   readonly #visibleSlots: Int32Array;
   /** By permutation: the cells of side 1 that those slots are mapped to. */
   readonly #targetCells: readonly Int32Array[];
   readonly #open: readonly Variable[];
-  /** At `fact * groupSize + permutation`. A hidden fact has the hash 0. */
+  /**
+   * At `fact * groupSize + permutation`: the permuted fact, and its hash. Only a visible fact has a hash other than 0.
+   * Invariant: {@link prepare} has seen every step, so every fact of a state has its images, unless it is hidden.
+   */
   #images: Int32Array = new Int32Array(1024);
   #hashes: Int32Array = new Int32Array(1024);
-  /** By permutation: the hashes of the two sides. */
+  /** By permutation. Invariant: it is the sum of the hashes of the facts of side 0, modulo 2^32. */
   readonly #stateHashes: Int32Array;
+  /** The same for one successor. It is valid only within {@link writeKey}. */
   readonly #nextHashes: Int32Array;
 
   constructor({ facts, cursor }: Tables, view: readonly number[] | undefined, symmetry: Value | undefined) {
@@ -210,7 +219,7 @@ export class Keys implements ExternalStates {
       for (let at = start; at < start + this.groupSize; at++) {
         const image = this.#images[at] as number;
         if (cells[2 * (slotOf[image] as number) + 1] !== (isPresent ? image : 0))
-          throw new GiveUp('the VIEW hides a variable that is not symmetric', 'drop');
+          throw new Bailout('the VIEW hides a variable that is not symmetric', 'drop');
       }
     }
   }

@@ -14,9 +14,9 @@ import { PairTable } from './pair-table.js';
 import type { Predicate, SearchCode } from './program.js';
 import { createRuntime, type Fuel } from './runtime.js';
 import { Source, type Tables } from './source.js';
-import { type Operand, StandIn } from './stand-in.js';
 import { Subformulas } from './subformulas.js';
-import { type Question, Trees, type Unit } from './trees.js';
+import { type Operand, TrackedValue } from './tracked-value.js';
+import { type CachedQuery, type MemoizedFunction, Trees } from './trees.js';
 
 export interface DeltaModel extends EligibleModel {
   readonly code: Code;
@@ -24,7 +24,7 @@ export interface DeltaModel extends EligibleModel {
   readonly sample: readonly PathState[];
   /** The kinds of the variables for which the sample has turned out to be misleading. */
   readonly widened: ReadonlyMap<number, Kind>;
-  readonly shouldSplit: (unit: Unit) => boolean;
+  readonly shouldSplit: (memoized: MemoizedFunction) => boolean;
   /** One state in this many is evaluated by the plain engine too. */
   readonly auditInterval: number;
 }
@@ -35,7 +35,7 @@ const fuelPerState = 5_000_000;
 /** The memoizing engine may prune a larger `SUBSET S`, which would fill the heap here within one operation. */
 const maxEnumerated = 30_000;
 
-/** Loads a model's code on stand-ins, and owns all that is learned from it. */
+/** Loads a model's code on tracked values, and owns all that is learned from it. */
 export class Learner {
   readonly table: InternTable;
   readonly enter: WithTable;
@@ -64,11 +64,11 @@ export class Learner {
     const read = facts.variables.map((variable) => {
       const slot = variable.kind === 'scalar' ? variable.slots[0] : undefined;
       const sides = [0, 1].map(
-        (side) => new StandIn(new Source(tables, variable, side), variable.kind, undefined, slot),
+        (side) => new TrackedValue(new Source(tables, variable, side), variable.kind, undefined, slot),
       );
-      return (side: number) => sides[side] as StandIn;
+      return (side: number) => sides[side] as TrackedValue;
     });
-    const write = read.map((standIn) => (value: Operand) => this.actions.write(standIn(0), value));
+    const write = read.map((tracked) => (value: Operand) => this.actions.write(tracked(0), value));
     const runtime = createRuntime(new Subformulas(tables), this.actions, this.fuel);
     this.load = (program) => this.enter(() => runCode(program.code, program.data, runtime, { read, write }));
     this.code = this.load(code) as SearchCode;
@@ -115,9 +115,9 @@ export class Learner {
   }
 
   /** A state predicate is about side 1, so that a successor can be checked before it is stored. */
-  question(predicate: Predicate, isStep: boolean): Question {
+  query(predicate: Predicate, isStep: boolean): CachedQuery {
     const { trees } = this.tables;
-    return trees.question(trees.unit(() => Number(predicate(isStep ? 0 : 1, 0, 1))));
+    return trees.query(trees.memoize(() => Number(predicate(isStep ? 0 : 1, 0, 1))));
   }
 
   #addStep(label: number, entries: readonly Entry[]): number {

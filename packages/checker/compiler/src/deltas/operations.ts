@@ -1,4 +1,4 @@
-// The operations that read or change only part of a stand-in. Each returns undefined if it has no such shortcut for its
+// The operations that read or change only part of a tracked value. Each returns undefined if it has no such shortcut for its
 // operands. The plain operation then gets their whole values.
 import type { Span } from '../parse/syntax.js';
 import { domainOf } from '../values/intern-table.js';
@@ -6,15 +6,15 @@ import { concrete } from '../values/primitives.js';
 import { type ConcreteValue, isEnumerated, isFunction, type Shape } from '../values/types.js';
 import type { Entry } from './facts.js';
 import { maxCopies } from './source.js';
-import { force, hasForm, type Operand, StandIn, sourceOf } from './stand-in.js';
+import { force, hasForm, type Operand, sourceOf, TrackedValue } from './tracked-value.js';
 
 export type Shortcut = (...operands: never[]) => Operand | undefined;
 
 const whole = (value: Operand, span: Span): ConcreteValue => concrete(force(value), span);
 
-const isMapping = (value: Operand): value is StandIn => hasForm(value, 'fixed') || hasForm(value, 'map');
+const isMapping = (value: Operand): value is TrackedValue => hasForm(value, 'fixed') || hasForm(value, 'map');
 
-const isUnfilteredSet = (value: Operand): value is StandIn =>
+const isUnfilteredSet = (value: Operand): value is TrackedValue =>
   hasForm(value, 'set') && value.source.filters.length === 0;
 
 function slotIn(f: Operand, argument: Operand, span: Span): number | undefined {
@@ -24,7 +24,7 @@ function slotIn(f: Operand, argument: Operand, span: Span): number | undefined {
 
 function apply(f: Operand, argument: Operand, span: Span): Operand | undefined {
   const slot = slotIn(f, argument, span);
-  return slot === undefined ? undefined : (f as StandIn).get(slot);
+  return slot === undefined ? undefined : (f as TrackedValue).get(slot);
 }
 
 /** @param value true to add, and undefined to remove */
@@ -33,7 +33,7 @@ const withElement =
   (set: Operand, element: Operand, span: Span) =>
     hasForm(set, 'set') ? set.with([[set.slotFor(whole(element, span)), value]]) : undefined;
 
-function withElements(set: Operand, other: Operand, value: true | undefined): StandIn | undefined {
+function withElements(set: Operand, other: Operand, value: true | undefined): TrackedValue | undefined {
   if (!hasForm(set, 'set')) return undefined;
   const elements = force(other);
   return isEnumerated(elements)
@@ -42,24 +42,24 @@ function withElements(set: Operand, other: Operand, value: true | undefined): St
 }
 
 /** The entries of a function, in the slots of a map. */
-function entriesFor(map: StandIn, other: Operand): readonly Entry[] | undefined {
+function entriesFor(map: TrackedValue, other: Operand): readonly Entry[] | undefined {
   const f = force(other);
   return isFunction(f) ? map.source.tables.facts.split(map.source.variable, f) : undefined;
 }
 
 /** `left @@ right` */
-function merge(left: Operand, right: Operand): StandIn | undefined {
+function merge(left: Operand, right: Operand): TrackedValue | undefined {
   if (hasForm(left, 'map')) {
     const entries = entriesFor(left, right);
     return entries && left.with(entries.filter(([slot]) => left.get(slot) === undefined));
   }
   const entries = hasForm(right, 'map') ? entriesFor(right, left) : undefined;
-  return entries && (right as StandIn).with(entries);
+  return entries && (right as TrackedValue).with(entries);
 }
 
 function equal(left: Operand, right: Operand): boolean | undefined {
-  if (!(left instanceof StandIn)) return right instanceof StandIn ? equal(right, left) : undefined;
-  if (right instanceof StandIn) {
+  if (!(left instanceof TrackedValue)) return right instanceof TrackedValue ? equal(right, left) : undefined;
+  if (right instanceof TrackedValue) {
     const isSameVariable =
       left.source.variable === right.source.variable && left.isVariable && right.isVariable;
     const [now, next] = left.source.side === 0 ? [left, right] : [right, left];
@@ -97,7 +97,7 @@ export const runtimeShortcuts: Readonly<Record<string, Shortcut>> = {
   apply,
   field: apply,
   equal,
-  concrete: (value: Operand) => (value instanceof StandIn ? value : undefined),
+  concrete: (value: Operand) => (value instanceof TrackedValue ? value : undefined),
   requireIterable: (set: Operand) => (hasForm(set, 'set') ? set : undefined),
   updatable: (f: Operand) => (isMapping(f) ? f : undefined),
   indexForUpdate: slotIn,
@@ -114,7 +114,7 @@ export const runtimeShortcuts: Readonly<Record<string, Shortcut>> = {
 export const operatorShortcuts: Readonly<Record<string, Shortcut>> = {
   DOMAIN(f: Operand) {
     if (hasForm(f, 'fixed')) return domainOf(f.source.variable.shape as Shape);
-    return hasForm(f, 'map') ? new StandIn(f.source, 'set', f.patch) : undefined;
+    return hasForm(f, 'map') ? new TrackedValue(f.source, 'set', f.patch) : undefined;
   },
   Cardinality: (set: Operand) => sourceOf(set)?.count(),
   IsFiniteSet: (set: Operand) => hasForm(set, 'set') || undefined,

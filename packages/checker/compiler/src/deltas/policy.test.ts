@@ -5,7 +5,7 @@ import { EvidencePolicy } from './policy.js';
 function race({ total = 3e6, memoizing = 50, deltas = 400, missRate = 1.5, hasBag = true, threads = 2 }) {
   let now = 0;
   let hasWorkers = false;
-  let hasGivenUp = false;
+  let hasBailedOut = false;
   const generated = { memoizing: 0, deltas: 0 };
   const policy = new EvidencePolicy(threads, () => now);
   const counters = (count: number, rate: number) => ({
@@ -22,11 +22,11 @@ function race({ total = 3e6, memoizing = 50, deltas = 400, missRate = 1.5, hasBa
       hasWorkers,
       hasBag: () => hasBag,
     };
-    const turn = hasGivenUp
+    const turn = hasBailedOut
       ? 'memoizing'
       : policy.turn(search, generated.deltas > 0 ? counters(generated.deltas, 0.001) : undefined);
     hasWorkers ||= turn === 'memoizing' && now > 250;
-    hasGivenUp ||= turn === 'give up';
+    hasBailedOut ||= turn === 'bail out';
     if (turn === 'deltas') generated.deltas += deltas;
     else generated.memoizing += memoizing * (hasWorkers ? 1 + (threads - 1) / 2 : 1);
   }

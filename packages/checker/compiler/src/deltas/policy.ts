@@ -18,7 +18,7 @@ export interface MemoizingSearch extends SearchCounters {
 }
 
 /** While it is `undecided`, the memoizing search continues, but starts no workers. */
-export type Turn = 'undecided' | 'memoizing' | 'deltas' | 'give up';
+export type Turn = 'undecided' | 'memoizing' | 'deltas' | 'bail out';
 
 /** Chooses between the engines. No result depends on it. */
 export interface Policy extends Pick<DeltaModel, 'shouldSplit' | 'auditInterval'> {
@@ -27,7 +27,7 @@ export interface Policy extends Pick<DeltaModel, 'shouldSplit' | 'auditInterval'
 
 /**
  * For Synod's own tests. `SYNOD_TEST_DELTAS=STATES,PATHS,INTERVAL` uses learned deltas from the start and up to that
- * many states, splits units at that many paths, and audits one state in INTERVAL.
+ * many states, splits memoized functions at that many paths, and audits one state in INTERVAL.
  */
 export function forcedPolicy(): Policy | undefined {
   const setting = nodeProcess?.env['SYNOD_TEST_DELTAS'];
@@ -38,7 +38,7 @@ export function forcedPolicy(): Policy | undefined {
     shouldSplit: maxPaths === undefined ? shouldSplit : ({ paths }) => paths >= maxPaths,
     turn(memoizing, deltaSearch) {
       if (memoizing.states === 0) return 'undecided';
-      return (deltaSearch?.states ?? 0) < maxStates ? 'deltas' : 'give up';
+      return (deltaSearch?.states ?? 0) < maxStates ? 'deltas' : 'bail out';
     },
   };
 }
@@ -145,7 +145,7 @@ export class EvidencePolicy implements Policy {
         (meter.misses >= missesWithoutBag && meter.missRate >= 1) ||
         (meter.missRate >= 0.1 && search.hasBag());
       const isGrowing = 5 * search.queued > search.states && 4 * search.states < search.limit;
-      if (search.initialStates > maxInitialStates) return 'give up';
+      if (search.initialStates > maxInitialStates) return 'bail out';
       if (isLate ? meter.missRate > 0.005 : hasEvidence && isGrowing) return 'deltas';
     }
     const minRate = meter.misses < missesWithBag ? 0.3 : 1;
@@ -165,7 +165,7 @@ export class EvidencePolicy implements Policy {
       const share = Math.min(1, (treesPay ? 1 : 4) * trailingShare * speedup);
       return memoizing.spentMs < Math.min(warmMs, share * deltas.spentMs) ? 'undecided' : 'deltas';
     }
-    if (deltas.spentMs > warmMs + (this.#trialMs as number)) return 'give up';
+    if (deltas.spentMs > warmMs + (this.#trialMs as number)) return 'bail out';
     const isLearningFast = deltas.missRate > 0.05 && 4 * deltas.missRate < memoizing.missRate;
     return isLearningFast || deltas.spentMs < trailingShare * memoizing.spentMs ? 'deltas' : 'memoizing';
   }

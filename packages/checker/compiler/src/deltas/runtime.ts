@@ -1,10 +1,10 @@
 import { operations } from '../builtins/table.js';
 import { runtime } from '../codegen/runtime.js';
 import type { Actions } from './actions.js';
-import { GiveUp } from './give-up.js';
+import { Bailout } from './bailout.js';
 import { formulaShortcuts, operatorShortcuts, runtimeShortcuts, type Shortcut } from './operations.js';
-import { force, type Operand, StandIn } from './stand-in.js';
 import type { Subformulas } from './subformulas.js';
+import { force, type Operand, TrackedValue } from './tracked-value.js';
 
 type Operation = (a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => unknown;
 
@@ -22,11 +22,11 @@ export interface Fuel {
 function forceOperand(operand: unknown): unknown {
   if (typeof operand === 'function')
     return (a: unknown, b: unknown) => force((operand as Operation)(a, b) as Operand);
-  if (operand instanceof StandIn) return operand.force();
+  if (operand instanceof TrackedValue) return operand.force();
   return Array.isArray(operand) ? operand.map(force) : operand;
 }
 
-/** The functions that generated code calls when it runs on stand-ins. Code that needs any other cannot be loaded. */
+/** The functions that generated code calls when it runs on tracked values. Code that needs any other cannot be loaded. */
 export function createRuntime(
   subformulas: Subformulas,
   actions: Actions,
@@ -35,7 +35,7 @@ export function createRuntime(
   const wrap =
     (plain: unknown, shortcut: Shortcut | undefined): Operation =>
     (a, b, c, d, e) => {
-      if (++fuel.used > fuel.limit) throw new GiveUp('an evaluation takes too long');
+      if (++fuel.used > fuel.limit) throw new Bailout('an evaluation takes too long');
       return (
         (shortcut as Operation | undefined)?.(a, b, c, d, e) ??
         (plain as Operation)(forceOperand(a), forceOperand(b), forceOperand(c), forceOperand(d), e)
@@ -49,19 +49,19 @@ export function createRuntime(
       ([, { hasEffects, arities }]) => hasEffects !== true && arities.length < 5 && Math.max(...arities) < 3,
     )
     .map(([name, { run }]) => [name, wrap(run, operatorShortcuts[name])] as const);
-  return failingClosed({
+  return rejectUnknownNames({
     ...Object.fromEntries(functions),
     ...formulaShortcuts,
-    run: failingClosed(Object.fromEntries(operators)),
+    run: rejectUnknownNames(Object.fromEntries(operators)),
     subformulas,
     actions,
   });
 }
 
-function failingClosed(functions: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+function rejectUnknownNames(functions: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   return new Proxy(functions, {
     get(_, name: string) {
-      if (!Object.hasOwn(functions, name)) throw new GiveUp(`${name} is not supported`);
+      if (!Object.hasOwn(functions, name)) throw new Bailout(`${name} is not supported`);
       return functions[name];
     },
   });

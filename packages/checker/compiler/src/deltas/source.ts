@@ -2,11 +2,11 @@ import { getOrCompute } from '../cache.js';
 import { unknownSpan } from '../values/errors.js';
 import { equal } from '../values/primitives.js';
 import type { ConcreteValue } from '../values/types.js';
+import { asBailout } from './bailout.js';
 import type { Cursor } from './cursor.js';
 import type { Entry, Facts, Variable } from './facts.js';
-import { asGiveUp } from './give-up.js';
 import { emptyList, type PairTable } from './pair-table.js';
-import type { Question, Trees, Unit } from './trees.js';
+import type { CachedQuery, MemoizedFunction, Trees } from './trees.js';
 
 /** The tables of one engine. */
 export interface Tables {
@@ -29,13 +29,13 @@ export class Source {
   readonly variable: Variable;
   readonly side: number;
   /** Each takes a fact, and returns 1 to keep it. */
-  readonly filters: readonly Unit[];
-  readonly #questions = new Map<string | Unit, Question>();
-  readonly #filtered = new Map<Unit, Source>();
+  readonly filters: readonly MemoizedFunction[];
+  readonly #queries = new Map<string | MemoizedFunction, CachedQuery>();
+  readonly #filtered = new Map<MemoizedFunction, Source>();
   #sum = 0;
   #summedAt = -1;
 
-  constructor(tables: Tables, variable: Variable, side: number, filters: readonly Unit[] = []) {
+  constructor(tables: Tables, variable: Variable, side: number, filters: readonly MemoizedFunction[] = []) {
     this.tables = tables;
     this.variable = variable;
     this.side = side;
@@ -43,7 +43,7 @@ export class Source {
   }
 
   /** A filter is evaluated on every element even if its result is not used, so the frame owes that pass. */
-  filter(test: Unit): Source {
+  filter(test: MemoizedFunction): Source {
     const { tables, variable, side, filters } = this;
     const source = getOrCompute(
       this.#filtered,
@@ -52,7 +52,7 @@ export class Source {
     );
     this.markScanned();
     (tables.trees.frame.owed ??= new Set()).add(
-      source.#question('pass', () => {
+      source.#query('pass', () => {
         source.#count();
         return 0;
       }),
@@ -62,13 +62,13 @@ export class Source {
 
   /** Declares that the current frame applies the filters to every fact. */
   markScanned(): void {
-    this.tables.trees.frame.owed?.delete(this.#questions.get('pass') as Question);
+    this.tables.trees.frame.owed?.delete(this.#queries.get('pass') as CachedQuery);
   }
 
   passes(fact: number): boolean {
     const { filters } = this;
     for (let i = 0; i < filters.length; i++)
-      if (this.tables.trees.result(filters[i] as Unit, fact) === 0) return false;
+      if (this.tables.trees.result(filters[i] as MemoizedFunction, fact) === 0) return false;
     return true;
   }
 
@@ -102,28 +102,28 @@ export class Source {
     return selected;
   }
 
-  /** The first fact for which a unit returns 1, or 0. */
-  find(test: Unit): number {
+  /** The first fact for which a memoized function returns 1, or 0. */
+  find(test: MemoizedFunction): number {
     return this.#read(test, () => this.#find(test));
   }
 
-  some(test: Unit): boolean {
+  some(test: MemoizedFunction): boolean {
     return this.#read(test, () => (this.#find(test) === 0 ? 0 : 1)) === 1;
   }
 
-  /** The distinct results of a unit, in the order in which they first occur. */
-  image(unit: Unit): readonly number[] {
+  /** The distinct results of a memoized function, in the order in which they first occur. */
+  image(memoized: MemoizedFunction): readonly number[] {
     const { trees, lists } = this.tables;
     const collect = (): readonly number[] => {
       const results: number[] = [];
       for (let i = 1, list = this.#list(); i <= (list[0] as number); i++) {
-        const result = this.passes(list[i] as number) ? trees.result(unit, list[i] as number) : -1;
+        const result = this.passes(list[i] as number) ? trees.result(memoized, list[i] as number) : -1;
         if (result >= 0 && !results.includes(result)) results.push(result);
       }
       return results;
     };
     this.markScanned();
-    this.#read(unit, () => collect().reduce((list, result) => lists.append(list, result), emptyList));
+    this.#read(memoized, () => collect().reduce((list, result) => lists.append(list, result), emptyList));
     return collect();
   }
 
@@ -165,12 +165,12 @@ export class Source {
     return this.#read(`steps by ${slots.join()} ${wanted.join()}`, compute) === 1;
   }
 
-  #question(name: string | Unit, compute: () => number): Question {
-    return getOrCompute(this.#questions, name, () => this.tables.trees.question(compute));
+  #query(name: string | MemoizedFunction, compute: () => number): CachedQuery {
+    return getOrCompute(this.#queries, name, () => this.tables.trees.query(compute));
   }
 
-  #read(name: string | Unit, compute: () => number): number {
-    return this.tables.trees.read(this.#question(name, compute).id);
+  #read(name: string | MemoizedFunction, compute: () => number): number {
+    return this.tables.trees.read(this.#query(name, compute).id);
   }
 
   #list(): Int32Array {
@@ -186,7 +186,7 @@ export class Source {
     return count;
   }
 
-  #find(test: Unit): number {
+  #find(test: MemoizedFunction): number {
     for (let i = 1, list = this.#list(); i <= (list[0] as number); i++) {
       const fact = list[i] as number;
       if (this.passes(fact) && this.tables.trees.result(test, fact) === 1) return fact;
@@ -227,6 +227,6 @@ function requireComparable(a: ConcreteValue | undefined, b: ConcreteValue | unde
     equal(a, b, unknownSpan);
     equal(b, a, unknownSpan);
   } catch (error) {
-    throw asGiveUp(error);
+    throw asBailout(error);
   }
 }

@@ -4,11 +4,11 @@ import type { Span } from '../parse/syntax.js';
 import { maskedWord, wordOf } from '../values/intern-table.js';
 import { elementsOf, setOf } from '../values/primitives.js';
 import { type ConcreteValue, isLazy } from '../values/types.js';
-import { GiveUp } from './give-up.js';
+import { Bailout } from './bailout.js';
 import { emptyList } from './pair-table.js';
 import type { Source, Tables } from './source.js';
-import { force, type Operand, StandIn, sourceOf } from './stand-in.js';
-import type { Frame, Question, Unit } from './trees.js';
+import { force, type Operand, sourceOf, TrackedValue } from './tracked-value.js';
+import type { CachedQuery, Frame, MemoizedFunction } from './trees.js';
 
 /**
  * Identifies a closure of the generated code: the number of its site, and then everything that it captures. Undefined
@@ -19,7 +19,7 @@ type Captures = readonly (Operand | Thunk | undefined)[] | undefined;
 type Thunk = (() => Operand) & { captures?: Captures; key?: number };
 type Body<Result> = (element: ConcreteValue) => Result;
 
-/** The result of a subformula whose value is lazy or a stand-in. The enclosing unit evaluates it. */
+/** The result of a subformula whose value is lazy or a tracked value. The enclosing memoized function evaluates it. */
 const opaque = 2;
 
 /**
@@ -28,8 +28,8 @@ const opaque = 2;
  */
 export class Subformulas {
   readonly #tables: Tables;
-  readonly #questions = new Map<number, Question>();
-  readonly #units = new Map<number, Unit>();
+  readonly #queries = new Map<number, CachedQuery>();
+  readonly #functions = new Map<number, MemoizedFunction>();
   readonly #sources = new Map<Source, number>();
   readonly #values: ConcreteValue[] = [false, true, false];
   readonly #results = new Map<ConcreteValue, number>().set(false, 0).set(true, 1);
@@ -52,49 +52,49 @@ export class Subformulas {
     return thunk;
   }
 
-  /** In a unit that is split, only the value of the subformula is recorded, and not its reads. */
+  /** In a memoized function that is split, only the value of the subformula is recorded, and not its reads. */
   part(captures: Captures, evaluate: () => Operand): Operand {
     const { cursor, trees } = this.#tables;
     const key = trees.frame.isSplit ? this.#keyOf(captures) : 0;
     if (key === 0) return evaluate();
-    const question = getOrCompute(this.#questions, key, () =>
-      trees.question(trees.unit(() => this.#resultOf(evaluate()))),
+    const query = getOrCompute(this.#queries, key, () =>
+      trees.query(trees.memoize(() => this.#resultOf(evaluate()))),
     );
-    const result = trees.ask(question);
+    const result = trees.ask(query);
     // A part that reads nothing may belong to a cached constant, so a later evaluation may not reach it.
-    const isConstant = question.loadedAt === cursor.loads && (question.reads | question.nextReads) === 0;
-    if (!isConstant) trees.read(question.id);
+    const isConstant = query.loadedAt === cursor.loads && (query.reads | query.nextReads) === 0;
+    if (!isConstant) trees.read(query.id);
     return result === opaque ? evaluate() : (this.#values[result] as ConcreteValue);
   }
 
   exists(set: Operand, captures: Captures, test: Body<boolean>, span: Span): boolean {
-    const unit = this.#unitOver(set, captures, test);
-    if (unit !== undefined) return (set as StandIn).source.some(unit);
+    const memoized = this.#memoizeOver(set, captures, test);
+    if (memoized !== undefined) return (set as TrackedValue).source.some(memoized);
     return elementsOf(force(set), span).some(this.#asPart(captures, test));
   }
 
   choose(set: Operand, captures: Captures, test: Body<boolean>, span: Span): ConcreteValue {
-    const unit = this.#unitOver(set, captures, test);
+    const memoized = this.#memoizeOver(set, captures, test);
     let chosen: ConcreteValue | undefined;
-    if (unit === undefined) chosen = elementsOf(force(set), span).find(this.#asPart(captures, test));
+    if (memoized === undefined) chosen = elementsOf(force(set), span).find(this.#asPart(captures, test));
     else {
-      const fact = (set as StandIn).source.find(unit);
+      const fact = (set as TrackedValue).source.find(memoized);
       if (fact !== 0) chosen = this.#tables.facts.keyOf(fact);
     }
-    if (chosen === undefined) throw new GiveUp('no element satisfies a CHOOSE');
+    if (chosen === undefined) throw new Bailout('no element satisfies a CHOOSE');
     return chosen;
   }
 
   filter(set: Operand, captures: Captures, test: Body<boolean>, span: Span): Operand {
-    const unit = this.#unitOver(set, captures, test);
-    if (unit !== undefined) return new StandIn((set as StandIn).source.filter(unit), 'set');
+    const memoized = this.#memoizeOver(set, captures, test);
+    if (memoized !== undefined) return new TrackedValue((set as TrackedValue).source.filter(memoized), 'set');
     return filterOf(force(set), this.#asPart(captures, test) as Parameters<typeof filterOf>[1], span);
   }
 
   map(set: Operand, captures: Captures, body: Body<Operand>, span: Span): Operand {
     const compute = (element: ConcreteValue): ConcreteValue => force(body(element)) as ConcreteValue;
-    const unit = this.#unitOver(set, captures, compute);
-    const results = unit && (set as StandIn).source.image(unit);
+    const memoized = this.#memoizeOver(set, captures, compute);
+    const results = memoized && (set as TrackedValue).source.image(memoized);
     const elements = results?.map((result) => this.#values[result] as ConcreteValue);
     return setOf(elements ?? elementsOf(force(set), span).map(compute), span);
   }
@@ -104,15 +104,15 @@ export class Subformulas {
     return (element) => this.part([...captures, element], () => test(element)) as boolean;
   }
 
-  /** A unit with a tree for each fact, if the set is part of the state. */
-  #unitOver(set: Operand, captures: Captures, body: Body<ConcreteValue>): Unit | undefined {
+  /** A memoized function with a tree for each fact, if the set is part of the state. */
+  #memoizeOver(set: Operand, captures: Captures, body: Body<ConcreteValue>): MemoizedFunction | undefined {
     const source = sourceOf(set);
     const key = source === undefined ? 0 : this.#keyOf(captures);
     if (source === undefined || key === 0) return undefined;
     const { facts, trees, lists } = this.#tables;
     const { side } = source;
-    return getOrCompute(this.#units, lists.append(key, side), () =>
-      trees.unit((fact) => {
+    return getOrCompute(this.#functions, lists.append(key, side), () =>
+      trees.memoize((fact) => {
         trees.frame.answers.set(2 * (facts.slotOf[fact] as number) + side, fact);
         return this.#resultOf(body(facts.keyOf(fact)));
       }),
@@ -120,8 +120,8 @@ export class Subformulas {
   }
 
   #resultOf(operand: Operand): number {
-    const value = operand instanceof StandIn && operand.form === 'scalar' ? operand.force() : operand;
-    if (value instanceof StandIn || isLazy(value)) return opaque;
+    const value = operand instanceof TrackedValue && operand.form === 'scalar' ? operand.force() : operand;
+    if (value instanceof TrackedValue || isLazy(value)) return opaque;
     return getOrCompute(this.#results, value, () => this.#values.push(value) - 1);
   }
 
@@ -131,9 +131,11 @@ export class Subformulas {
     const { lists } = this.#tables;
     let key = emptyList;
     for (const item of captures) {
-      if (typeof item === 'function' || item instanceof StandIn) {
+      if (typeof item === 'function' || item instanceof TrackedValue) {
         const inner =
-          item instanceof StandIn ? this.#keyOfStandIn(item) : (item.key ??= this.#keyOf(item.captures));
+          item instanceof TrackedValue
+            ? this.#keyOfTrackedValue(item)
+            : (item.key ??= this.#keyOf(item.captures));
         if (inner === 0) return 0;
         // No value has that word.
         key = lists.append(lists.append(key, maskedWord), inner);
@@ -144,7 +146,7 @@ export class Subformulas {
   }
 
   /** Negative, unlike the key of a closure. */
-  #keyOfStandIn({ source, form, patch, slot }: StandIn): number {
+  #keyOfTrackedValue({ source, form, patch, slot }: TrackedValue): number {
     if (patch.size > 0) return 0;
     const id = getOrCompute(this.#sources, source, () => emptyList + this.#sources.size);
     return -this.#tables.lists.append(id, form === 'set' ? -2 : slot);

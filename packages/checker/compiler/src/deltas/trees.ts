@@ -1,60 +1,66 @@
 import { ensureCapacity } from '@synod/spec';
+import { asBailout, Bailout } from './bailout.js';
 import { type Cursor, historyLength } from './cursor.js';
 import type { Facts } from './facts.js';
-import { asGiveUp, GiveUp } from './give-up.js';
 import { PairTable } from './pair-table.js';
 
 const noRoots: Int32Array = new Int32Array(0);
 
 /** A function of the cursor's state, and the decision trees that replace it: one for each argument. */
-export class Unit {
+export class MemoizedFunction {
   /** Reads the state only through `Trees.read`. Its result is a natural number. */
   readonly evaluate: (argument: number) => number;
-  /** The node whose children are the trees. */
+  /** The node whose children are the trees. Splitting replaces it, which abandons them all. */
   node = 0;
-  /** A faster index of those children. */
+  /** A faster index of those children, by argument. Invariant: an entry is 0, or equals the edge from `node`. */
   roots: Int32Array = noRoots;
   /** Whether its subformulas have trees of their own. That makes a walk slower, but turns a product of paths into a sum. */
   isSplit = false;
+  /** These counters decide when to split, and affect no result. */
   trees = 0;
   paths = 0;
   walks = 0;
   /** The total length of the paths. */
   reads = 0;
 
-  constructor(evaluate: Unit['evaluate']) {
+  constructor(evaluate: MemoizedFunction['evaluate']) {
     this.evaluate = evaluate;
   }
 }
 
 /** A natural number that depends on several cells. It is kept until a variable that it has read changes. */
-export class Question {
+export class CachedQuery {
   /** Negative, unlike the index of a cell. */
   readonly id: number;
-  readonly source: Unit | (() => number);
+  readonly source: MemoizedFunction | (() => number);
+  /**
+   * Invariant: it is the answer if no variable in `reads` has changed since the load `loadedAt`, and the cursor's step
+   * changes none in `nextReads`.
+   */
   answer = 0;
   loadedAt: number = -historyLength;
   reads = 0;
   nextReads = 0;
-  /** An answer that depends on the cursor's step must not displace the one that the other steps share. */
+  /** An answer that depends on the cursor's step must not displace the one that the other steps share. It is valid while `movedAt` is `Cursor.moves`. */
   stepAnswer = 0;
   movedAt = -1;
 
-  constructor(id: number, source: Question['source']) {
+  constructor(id: number, source: CachedQuery['source']) {
     this.id = id;
     this.source = source;
   }
 }
 
-/** One evaluation of a unit. A value that is computed from the state may be reused only within its frame. */
+/** One evaluation of a memoized function. A value that is computed from the state may be reused only within its frame. */
 export interface Frame {
   /** The edge at the end of the path so far. The node is 0 if nothing is recorded. */
   node: number;
   answer: number;
   readonly isSplit: boolean;
+  /** By cell or query. Each is on the path at most once, and not at all if the argument of the tree determines it. */
   readonly answers: Map<number, number>;
-  /** Questions that must be asked even if nothing uses their answers, because they may fail. */
-  owed: Set<Question> | undefined;
+  /** Queries that must be asked even if nothing uses their answers, because they may fail. */
+  owed: Set<CachedQuery> | undefined;
 }
 
 export function newFrame(isSplit: boolean, node = 0, answer = 0): Frame {
@@ -62,7 +68,7 @@ export function newFrame(isSplit: boolean, node = 0, answer = 0): Frame {
 }
 
 /**
- * A node has its question and the bit of its variable, and caches some edges: its last answer with that child, and the
+ * A node has its query and the bit of its variable, and caches some edges: its last answer with that child, and the
  * children for the first four facts of its slot. A child is a node, the complement of a result, or 0 if it is missing.
  * The offsets are literals, because V8 does not fold the constants of a bundle.
  */
@@ -70,27 +76,43 @@ const nodeSize = 8;
 
 const maxIndexedArgument = 1 << 15;
 const maxIndexBytes = 1 << 23;
-/** A unit or a question, with its closure. */
+/** A memoized function or a query, with its closure. */
 const bytesPerObject = 400;
 
-/** Decision trees over what evaluations have really read. */
+/**
+ * Decision trees over what evaluations have really read.
+ *
+ * Invariant: a path from a root to a result lists every cell and query that one evaluation read, in order, with their
+ * answers. Evaluation is deterministic, so that result holds in every state that gives the same answers. A read that
+ * bypasses {@link read} breaks this silently, unless two evaluations then disagree on a node.
+ *
+ * An evaluation that throws leaves a path without a result. That is a miss, so an error is never cached.
+ */
 export class Trees {
+  /** The evaluation to which {@link read} adds. {@link result} restores it, even after an error. */
   frame: Frame = newFrame(false);
-  /** The variables that the current question has read: on either side, and on side 1. */
+  /**
+   * The variables that the current query has read: on either side, and on side 1. They include what its own queries
+   * have read, whether or not their answers were cached. Outside a query they mean nothing.
+   */
   reads = 0;
   nextReads = 0;
+  /** The evaluations so far. */
   misses = 0;
   heapBytes = 0;
   readonly #facts: Facts;
   readonly #cursor: Cursor;
-  readonly #shouldSplit: (unit: Unit) => boolean;
-  readonly #questions: Question[] = [];
+  readonly #shouldSplit: (memoized: MemoizedFunction) => boolean;
+  /** At `~id`. */
+  readonly #queries: CachedQuery[] = [];
+  /** From a node and an answer to a child. Invariant: an edge is never changed or removed. */
   readonly #edges = new PairTable();
+  /** Invariant: a cached child is 0, or equals its edge. A miss may replace the array. Offset 0 is no node. */
   #nodes: Int32Array = new Int32Array(1024);
   #end: number = nodeSize;
   #indexBytes = 0;
 
-  constructor(facts: Facts, cursor: Cursor, shouldSplit: (unit: Unit) => boolean) {
+  constructor(facts: Facts, cursor: Cursor, shouldSplit: (memoized: MemoizedFunction) => boolean) {
     this.#facts = facts;
     this.#cursor = cursor;
     this.#shouldSplit = shouldSplit;
@@ -100,19 +122,19 @@ export class Trees {
     return this.#nodes.byteLength + this.#edges.bytes + this.#indexBytes;
   }
 
-  unit(evaluate: Unit['evaluate']): Unit {
-    const unit = new Unit(evaluate);
-    unit.node = this.#newNode(-1);
+  memoize(evaluate: MemoizedFunction['evaluate']): MemoizedFunction {
+    const memoized = new MemoizedFunction(evaluate);
+    memoized.node = this.#newNode(-1);
     this.heapBytes += bytesPerObject;
-    return unit;
+    return memoized;
   }
 
   /** @param source a function must report what it reads to {@link dependOn} */
-  question(source: Question['source']): Question {
-    const question = new Question(~this.#questions.length, source);
-    this.#questions.push(question);
+  query(source: CachedQuery['source']): CachedQuery {
+    const query = new CachedQuery(~this.#queries.length, source);
+    this.#queries.push(query);
     this.heapBytes += bytesPerObject;
-    return question;
+    return query;
   }
 
   dependOn(bit: number, side: number): void {
@@ -120,13 +142,13 @@ export class Trees {
     this.nextReads |= bit & -side;
   }
 
-  /** Reads a cell or the answer to a question, and adds it to the path of the current frame. */
+  /** Reads a cell or the answer to a query, and adds it to the path of the current frame. */
   read(id: number): number {
     const { frame } = this;
     let answer = frame.answers.get(id);
     if (answer !== undefined) return answer;
     if (id >= 0) this.dependOn(this.#bitOf(id), id & 1);
-    answer = id >= 0 ? (this.#facts.cells[id] as number) : this.ask(this.#questions[~id] as Question);
+    answer = id >= 0 ? (this.#facts.cells[id] as number) : this.ask(this.#queries[~id] as CachedQuery);
     frame.answers.set(id, answer);
     if (frame.node === 0) return answer;
     const edges = this.#edges;
@@ -138,53 +160,54 @@ export class Trees {
     return answer;
   }
 
-  ask(question: Question): number {
+  ask(query: CachedQuery): number {
     const cursor = this.#cursor;
-    if ((question.nextReads & cursor.stepMask) !== 0) return this.#answer(question);
-    if (question.loadedAt !== cursor.loads) {
-      const age = cursor.loads - question.loadedAt;
-      if (age >= historyLength || (question.reads & (cursor.changedWithin[age] as number)) !== 0)
-        return this.#answer(question);
-      question.loadedAt = cursor.loads;
+    if ((query.nextReads & cursor.stepMask) !== 0) return this.#answer(query);
+    if (query.loadedAt !== cursor.loads) {
+      const age = cursor.loads - query.loadedAt;
+      if (age >= historyLength || (query.reads & (cursor.changedWithin[age] as number)) !== 0)
+        return this.#answer(query);
+      query.loadedAt = cursor.loads;
     }
-    this.reads |= question.reads;
-    this.nextReads |= question.nextReads;
-    return question.answer;
+    this.reads |= query.reads;
+    this.nextReads |= query.nextReads;
+    return query.answer;
   }
 
-  /** The result of a unit in the cursor's state. It is evaluated if its tree has no such path. */
-  result(unit: Unit, argument: number): number {
-    const { roots } = unit;
-    const root = (argument < roots.length ? (roots[argument] as number) : 0) || this.#root(unit, argument);
-    const leaf = root > 0 ? this.#walk(unit, root) : root;
-    return leaf === 0 ? this.#learn(unit, argument) : ~leaf;
+  /** The result of a memoized function in the cursor's state. It is evaluated if its tree has no such path. */
+  result(memoized: MemoizedFunction, argument: number): number {
+    const { roots } = memoized;
+    const root =
+      (argument < roots.length ? (roots[argument] as number) : 0) || this.#root(memoized, argument);
+    const leaf = root > 0 ? this.#walk(memoized, root) : root;
+    return leaf === 0 ? this.#learn(memoized, argument) : ~leaf;
   }
 
-  #answer(question: Question): number {
+  #answer(query: CachedQuery): number {
     const cursor = this.#cursor;
-    if (question.movedAt === cursor.moves) {
+    if (query.movedAt === cursor.moves) {
       this.dependOn(cursor.stepMask, 1);
-      return question.stepAnswer;
+      return query.stepAnswer;
     }
     const { reads, nextReads } = this;
-    const { source } = question;
+    const { source } = query;
     this.reads = this.nextReads = 0;
     const answer = typeof source === 'function' ? source() : this.result(source, 0);
     if ((this.nextReads & cursor.stepMask) === 0) {
-      question.answer = answer;
-      question.loadedAt = cursor.loads;
-      question.reads = this.reads;
-      question.nextReads = this.nextReads;
+      query.answer = answer;
+      query.loadedAt = cursor.loads;
+      query.reads = this.reads;
+      query.nextReads = this.nextReads;
     } else {
-      question.stepAnswer = answer;
-      question.movedAt = cursor.moves;
+      query.stepAnswer = answer;
+      query.movedAt = cursor.moves;
     }
     this.reads |= reads;
     this.nextReads |= nextReads;
     return answer;
   }
 
-  #walk(unit: Unit, root: number): number {
+  #walk(memoized: MemoizedFunction, root: number): number {
     let nodes = this.#nodes;
     let { cells, ordinals } = this.#facts;
     let node = root;
@@ -201,7 +224,7 @@ export class Trees {
         answer = cells[id] as number;
         ordinal = ordinals[answer] as number;
       } else {
-        ordinal = answer = this.ask(this.#questions[~id] as Question);
+        ordinal = answer = this.ask(this.#queries[~id] as CachedQuery);
         // A miss may have grown the arrays.
         nodes = this.#nodes;
         ({ cells, ordinals } = this.#facts);
@@ -216,42 +239,42 @@ export class Trees {
     } while (node > 0);
     this.reads |= reads;
     this.nextReads |= nextReads;
-    unit.walks++;
+    memoized.walks++;
     return node;
   }
 
-  #root(unit: Unit, argument: number): number {
-    const root = this.#edges.get(unit.node, argument);
-    const { roots } = unit;
+  #root(memoized: MemoizedFunction, argument: number): number {
+    const root = this.#edges.get(memoized.node, argument);
+    const { roots } = memoized;
     if (argument >= roots.length) {
       const hasRoom = argument < maxIndexedArgument && this.#indexBytes < maxIndexBytes;
       if (root === 0 || (argument > 0 && !hasRoom)) return root;
-      unit.roots = ensureCapacity(roots, argument + 1);
-      this.#indexBytes += unit.roots.byteLength - roots.byteLength;
+      memoized.roots = ensureCapacity(roots, argument + 1);
+      this.#indexBytes += memoized.roots.byteLength - roots.byteLength;
     }
-    return (unit.roots[argument] = root);
+    return (memoized.roots[argument] = root);
   }
 
-  #learn(unit: Unit, argument: number): number {
+  #learn(memoized: MemoizedFunction, argument: number): number {
     const outer = this.frame;
     try {
-      if (!unit.isSplit && this.#shouldSplit(unit)) {
-        unit.node = this.#newNode(-1);
-        unit.roots.fill(0);
-        unit.isSplit = true;
+      if (!memoized.isSplit && this.#shouldSplit(memoized)) {
+        memoized.node = this.#newNode(-1);
+        memoized.roots.fill(0);
+        memoized.isSplit = true;
       }
       this.misses++;
-      unit.paths++;
-      if (this.#edges.get(unit.node, argument) === 0) unit.trees++;
-      const frame = (this.frame = newFrame(unit.isSplit, unit.node, argument));
-      const result = unit.evaluate(argument);
+      memoized.paths++;
+      if (this.#edges.get(memoized.node, argument) === 0) memoized.trees++;
+      const frame = (this.frame = newFrame(memoized.isSplit, memoized.node, argument));
+      const result = memoized.evaluate(argument);
       if (frame.owed !== undefined) for (const { id } of frame.owed) this.read(id);
       if (this.#edges.get(frame.node, frame.answer) !== 0) throw unrecordedRead();
-      unit.reads += frame.answers.size;
+      memoized.reads += frame.answers.size;
       this.#edges.add(frame.node, frame.answer, ~result);
       return result;
     } catch (error) {
-      throw asGiveUp(error);
+      throw asBailout(error);
     } finally {
       this.frame = outer;
     }
@@ -271,6 +294,6 @@ export class Trees {
   }
 }
 
-function unrecordedRead(): GiveUp {
-  return new GiveUp('two evaluations got the same answers, and then asked different questions', 'defect');
+function unrecordedRead(): Bailout {
+  return new Bailout('two evaluations got the same answers, and then asked different queries', 'defect');
 }

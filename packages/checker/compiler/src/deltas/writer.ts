@@ -52,7 +52,7 @@ function isPart({ analysis }: CodeWriter, formula: Formula): boolean {
   if (formula.op === 'call') bodies.set(formula.definition.body, 'definition');
   if (bodies.has(formula)) return bodies.get(formula) === 'definition';
   if (formula.op === 'call') return formula.arguments.some(readsState);
-  // `x' = [x EXCEPT …]` is a single question already.
+  // `x' = [x EXCEPT …]` is a single query already.
   if (formula.op === 'builtin' && formula.name === '=' && formula.arguments[0]?.op === 'prime') return false;
   if (formula.op === 'apply') return formula.function.op === 'apply';
   if (formula.op === 'builtin' && ['~', 'Len', 'Cardinality'].includes(formula.name))

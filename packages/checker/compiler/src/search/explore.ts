@@ -1,7 +1,7 @@
 import { InputError, isOutOfMemory } from '@synod/tla';
 import { AdaptiveSearch } from '../deltas/adaptive-search.js';
+import { Bailout } from '../deltas/bailout.js';
 import { modelForDeltas } from '../deltas/eligibility.js';
-import { GiveUp } from '../deltas/give-up.js';
 import { EvidencePolicy, forcedPolicy } from '../deltas/policy.js';
 import { type Engine, RestartSearch } from '../engine.js';
 import { collectWarnings, type InContext } from '../values/context.js';
@@ -78,7 +78,7 @@ export async function exploreEngine(
         );
       } catch (error) {
         if (error instanceof RestartSearch) createEngine = error.engine;
-        else if (error instanceof GiveUp) inContext(() => adaptive?.giveUp(error));
+        else if (error instanceof Bailout) inContext(() => adaptive?.bailOut(error));
         else throw error;
       }
     }

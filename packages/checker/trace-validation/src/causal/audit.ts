@@ -35,7 +35,7 @@ export interface AuditRequest extends RunRequest {
 /** Returns a prefix of the run with at least this many events, or all of it. */
 type LogsOf = (events: number) => ProcessLogs;
 
-export function audited<Found extends StreamedRun>(
+export function searchWithCausalPasses<Found extends StreamedRun>(
   request: AuditRequest,
   logsOf: LogsOf,
   search: (options: ReportOptions & WatchedOptions) => Found,
@@ -63,7 +63,7 @@ function searchBesidePasses<Found extends StreamedRun>(
   }
   let passes: Generator<void> | undefined;
   let stalledPairs = 0;
-  const share = timeSharer(options);
+  const share = interleaveWhenStalled(options);
   const onPair = (space: StateSpace, isFurthest: boolean): void => {
     if (!isFurthest) stalledPairs += 1;
     share((passes ??= auditAll(space)), isFurthest);
@@ -116,7 +116,9 @@ function withDoubt<Found extends StreamedRun>(run: Found, doubt: Doubt): Found {
  * Once a search has spent a moment, and most of its time, on pairs that got it no further, other work gets as much time
  * as those pairs. The search may be about to decide, so it must not wait for the passes of a long run.
  */
-function timeSharer({ expired }: ReportOptions): (work: Iterator<void>, isFurthest: boolean) => void {
+function interleaveWhenStalled({
+  expired,
+}: ReportOptions): (work: Iterator<void>, isFurthest: boolean) => void {
   const { at = Infinity } = (expired ?? {}) as Partial<Deadline>;
   const started = performance.now();
   // A failure cannot be explained after the deadline.

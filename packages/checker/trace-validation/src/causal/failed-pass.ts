@@ -14,7 +14,7 @@ import { BlockMatcher } from '../stream/block-matcher.js';
 import type { RunRequest } from '../stream/run-matcher.js';
 import type { ProcessLogs } from './process-logs.js';
 import { reportPass } from './report-pass.js';
-import { screenPasses } from './screen.js';
+import { findFailingPasses } from './screen.js';
 
 /** The work that is left for the passes. Each event of each pass counts, and so do transitions, loops and recursion. */
 export interface Budget {
@@ -40,7 +40,7 @@ export function* failedPass(
       const space = 'judge' in model ? searched : (onDemandOf(model) ?? model).space;
       return new BlockMatcher({ ...log.header, order: 'total' }, budgeted(space, budget), options);
     });
-    for (const end of screenPasses(logs, matcher, {
+    for (const end of findFailingPasses(logs, matcher, {
       ...options,
       endsAtViolation: true,
       mayContinue,

@@ -42,7 +42,7 @@ interface ScreenOptions extends SearchOptions {
  *
  * @throws InputError on a timeout, or if the clocks have a cycle
  */
-export function* screenPasses(
+export function* findFailingPasses(
   logs: ProcessLogs,
   matcher: BlockMatcher,
   options: ScreenOptions,

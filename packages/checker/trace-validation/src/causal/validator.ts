@@ -15,7 +15,7 @@ import { reportError, reportWindow, type StreamedRun } from '../stream/window-re
 import type { TraceEvent } from '../trace.js';
 import { ProcessLogs } from './process-logs.js';
 import { type PassRequest, reportPass } from './report-pass.js';
-import { type PassEnd, screenPasses } from './screen.js';
+import { findFailingPasses, type PassEnd } from './screen.js';
 
 /** Each pass has a cursor in the log of each process. */
 const maxProcesses = 1000;
@@ -85,7 +85,7 @@ export class CausalValidator implements StreamValidator {
         );
       matcher = interruptible(options.expired, () => this.#openMatcher());
       const ends = matcher
-        ? screenPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })
+        ? findFailingPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })
         : this.#logs.observers.map((observer): PassEnd => ({ observer, status: 'undecided' }));
       for (const end of ends) {
         if (end === 'paused') continue;

@@ -1,6 +1,6 @@
 // Chooses what to do with a run by its order: passes for "causal", a search and then passes for "clock", or a search.
 import { InputError } from '@synod/tla';
-import { type AuditRequest, audited } from '../causal/audit.js';
+import { type AuditRequest, searchWithCausalPasses } from '../causal/audit.js';
 import { ProcessLogs } from '../causal/process-logs.js';
 import type { PassRequest } from '../causal/report-pass.js';
 import { CausalValidator } from '../causal/validator.js';
@@ -22,7 +22,7 @@ export function createRunValidator(request: AuditRequest): StreamValidator {
 
 class ClockValidator extends RunValidator {
   override finish(options: ReportOptions = this.request.options): StreamedRun {
-    return audited(
+    return searchWithCausalPasses(
       { ...this.request, options },
       (count) => this.#logs(count),
       (watched) => super.finish(watched),
@@ -58,7 +58,7 @@ export function reportWhole(
   const request = { ...given, log: trace, createArchive: undefined };
   const search = (watched: ReportOptions): ReportedRun => reportRun(trace, model, files, watched, needs);
   if (trace.header.order === 'clock')
-    return audited(request, () => new ProcessLogs(files).add(trace.events), search);
+    return searchWithCausalPasses(request, () => new ProcessLogs(files).add(trace.events), search);
   if (trace.header.order !== 'causal') return search(options);
   const run = reportCausal(trace, { ...request, needsGraph: needs.needsGraph, needsStates: true });
   if (!(run.result instanceof InputError)) options.onJudged?.(run.result);

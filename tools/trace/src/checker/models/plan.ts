@@ -24,7 +24,7 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
   if (request.tracesOnly !== undefined) return plan('validate', []);
   if (files.modules.length + files.cfgs.length === 0)
     return { command: 'validate', jobs: [], files: [], leftOut: [] };
-  const { operands, cfg, notForModels, notForRows, needsRows } = request;
+  const { operands, cfg, notForModels, notForRows, isMultiModelRun } = request;
   if (notForModels !== undefined)
     throw usageError(
       `${notForModels} does not apply to models: remove it, or add --spec to check only the traces`,
@@ -34,7 +34,7 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
   const hasStrayWord =
     files.modules.length === 1 && files.modules[0]?.file === operands[0] && files.missing.length > 0;
   const jobs: readonly Job[] = only ? [{ type: 'model', model: only }] : jobsOf(files);
-  if (needsRows !== true && (hasStrayWord || (only && files.ownCfg?.hasExpectation !== true)))
+  if (isMultiModelRun !== true && (hasStrayWord || (only && files.ownCfg?.hasExpectation !== true)))
     return plan('explore', jobs);
   if (notForRows !== undefined)
     throw usageError(

@@ -31,7 +31,7 @@ export interface CheckRequest {
   /** An option that only `explore` or `validate` takes. */
   readonly notForRows?: string | undefined;
   /** Whether an option selects among the files, which `explore` cannot. */
-  readonly needsRows?: boolean;
+  readonly isMultiModelRun?: boolean;
 }
 
 export interface Found extends Entry {

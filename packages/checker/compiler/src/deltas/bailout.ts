@@ -1,13 +1,13 @@
 import { EvaluationError, InputError } from '@synod/tla';
 
 /**
- * What becomes of the states that were found before the engine gave up: the memoizing engine continues from them, or
+ * What becomes of the states that were found before the engine bailed out: the memoizing engine continues from them, or
  * they are dropped. After a `defect`, the user is warned too.
  */
 export type Consequence = 'continue' | 'drop' | 'defect';
 
 /** Ends a search with learned deltas. Generated code catches evaluation errors, but never this. */
-export class GiveUp extends Error {
+export class Bailout extends Error {
   readonly consequence: Consequence;
 
   constructor(reason: string, consequence: Consequence = 'continue') {
@@ -17,17 +17,17 @@ export class GiveUp extends Error {
 }
 
 /** An evaluation error counts only once the plain engine has raised it too. */
-export function asGiveUp(error: unknown): GiveUp {
-  if (error instanceof GiveUp) return error;
+export function asBailout(error: unknown): Bailout {
+  if (error instanceof Bailout) return error;
   const isExpected =
     error instanceof EvaluationError || error instanceof InputError || error instanceof RangeError;
-  return new GiveUp(String(error), isExpected ? 'continue' : 'defect');
+  return new Bailout(String(error), isExpected ? 'continue' : 'defect');
 }
 
-export function orGiveUp<Result>(work: () => Result): Result {
+export function orBailout<Result>(work: () => Result): Result {
   try {
     return work();
   } catch (error) {
-    throw asGiveUp(error);
+    throw asBailout(error);
   }
 }

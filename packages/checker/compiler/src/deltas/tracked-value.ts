@@ -1,12 +1,12 @@
 import { positionIn } from '../values/intern-table.js';
 import type { ConcreteValue, Value } from '../values/types.js';
+import { Bailout } from './bailout.js';
 import type { Entry, Kind } from './facts.js';
-import { GiveUp } from './give-up.js';
 import type { Source } from './source.js';
 import type { Frame } from './trees.js';
 
-/** What generated code passes around while a unit is evaluated. */
-export type Operand = Value | StandIn;
+/** What generated code passes around while a memoized function is evaluated. */
+export type Operand = Value | TrackedValue;
 
 type Patch = ReadonlyMap<number, ConcreteValue | undefined>;
 
@@ -16,7 +16,7 @@ const noPatch: Patch = new Map();
  * Takes the place of a value that is part of the state, and records what is read of it. It is a variable with some
  * slots replaced, or the domain of that, or one slot. It is immutable, and means the same in every state.
  */
-export class StandIn {
+export class TrackedValue {
   readonly source: Source;
   /** `set` for the domain of a map, and `scalar` for one slot. */
   readonly form: Kind;
@@ -35,7 +35,7 @@ export class StandIn {
 
   /** Every operation on values reads `kind` or `id` first. */
   get kind(): never {
-    throw new GiveUp('an operation does not know stand-ins');
+    throw new Bailout('an operation does not know tracked values');
   }
 
   get id(): never {
@@ -57,7 +57,7 @@ export class StandIn {
 
   /** Like {@link get}, but the slot is read only if the value is used. */
   at(slot: number): Operand {
-    return this.patch.get(slot) ?? new StandIn(this.source, 'scalar', noPatch, slot);
+    return this.patch.get(slot) ?? new TrackedValue(this.source, 'scalar', noPatch, slot);
   }
 
   slotFor(key: ConcreteValue): number {
@@ -72,10 +72,10 @@ export class StandIn {
     return this.get(slot) === undefined ? -1 : slot;
   }
 
-  with(entries: Iterable<Entry>): StandIn {
+  with(entries: Iterable<Entry>): TrackedValue {
     const patch = new Map(this.patch);
     for (const [slot, value] of entries) patch.set(slot, value);
-    return new StandIn(this.source, this.form, patch);
+    return new TrackedValue(this.source, this.form, patch);
   }
 
   /** The changes that turn the variable into this value. */
@@ -108,11 +108,14 @@ export class StandIn {
 }
 
 export function force(value: Operand): Value {
-  return value instanceof StandIn ? value.force() : value;
+  return value instanceof TrackedValue ? value.force() : value;
 }
 
-export function hasForm<Form extends Kind>(value: unknown, form: Form): value is StandIn & { form: Form } {
-  return value instanceof StandIn && value.form === form;
+export function hasForm<Form extends Kind>(
+  value: unknown,
+  form: Form,
+): value is TrackedValue & { form: Form } {
+  return value instanceof TrackedValue && value.form === form;
 }
 
 /** The source of a set whose elements are exactly the keys of that source. */
