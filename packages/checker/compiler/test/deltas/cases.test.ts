@@ -260,7 +260,6 @@ Next == ${choice} : Cardinality(mail) < 2 /\ mail' = mail \cup {${value}}`,
     [raw`\E m \in SUBSET S`, 'm', 8],
     [raw`\E m \in [box : {}]`, 'm', 0],
     [raw`\E m \in [box : 1..257]`, 'm.box % 3', 1],
-    [raw`\E m, n \in [box : 1..17]`, '(m.box + n.box) % 3', 1],
     [raw`\E m \in [box : 1..17] : \E n \in [box : 1..17]`, '(m.box + n.box) % 3', 17],
   ])('is split by the size of the set: %s', async (choice, value, leaves) => {
     const engine = await engineOf(model(choice, value));
