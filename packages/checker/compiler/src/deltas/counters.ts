@@ -16,7 +16,7 @@ export function countersOf({ seen, generated }: BreadthFirstSearch, misses: numb
 }
 
 export function memoizingCounters(search: BreadthFirstSearch, texts: readonly string[]): MemoizingSearch {
-  const { seen, generated, engine, initialStates, queue: queued, limit, pool } = search;
+  const { seen, generated, engine, initialStates, pool } = search;
   const hasBag = (): boolean => {
     try {
       const sample = search.sample(sampleSize);
@@ -39,8 +39,6 @@ export function memoizingCounters(search: BreadthFirstSearch, texts: readonly st
     generated,
     misses: capabilitiesOf(engine).misses?.() ?? 0,
     initialStates,
-    queued,
-    limit,
     hasWorkers: pool !== undefined,
     hasBag,
   };

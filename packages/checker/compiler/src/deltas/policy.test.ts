@@ -16,9 +16,7 @@ function race({ total = 3e6, memoizing = 50, deltas = 400, missRate = 1.5, hasBa
   for (; Math.max(generated.memoizing, generated.deltas) < total; now++) {
     const search = {
       ...counters(generated.memoizing, missRate),
-      queued: generated.memoizing / 6,
       initialStates: 1,
-      limit: Infinity,
       hasWorkers,
       hasBag: () => hasBag,
     };
@@ -57,6 +55,7 @@ it.each([{ deltas: 20 }, { threads: 32, total: 3e7 }])(
   },
 );
 
-it('tries learned deltas in a long search without evidence', () => {
-  expect(race({ hasBag: false, missRate: 0.02 }).winner).toBe('deltas');
+it('needs fewer misses if a variable is a bag', () => {
+  expect(race({ hasBag: true, missRate: 0.2 }).winner).toBe('deltas');
+  expect(race({ hasBag: false, missRate: 0.2 }).deltaShare).toBe(0);
 });

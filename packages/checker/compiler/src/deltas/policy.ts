@@ -10,8 +10,6 @@ export interface SearchCounters {
 
 export interface MemoizingSearch extends SearchCounters {
   readonly initialStates: number;
-  readonly queued: number;
-  readonly limit: number;
   readonly hasWorkers: boolean;
   /** Whether a variable is a function whose domain changes. Memo tables are keyed by all of it. */
   readonly hasBag: () => boolean;
@@ -45,25 +43,30 @@ export function forcedPolicy(): Policy | undefined {
 
 const auditInterval = 4096;
 
-/** Parts have fewer paths. They also shorten a long walk, because most keep their answers from one state to the next. */
-const shouldSplit: Policy['shouldSplit'] = ({ paths, trees, walks, reads }) =>
-  (paths > 100 + 16 * trees && 300 * paths > walks) || (trees === 1 && paths > 4 && reads > 16 * paths);
+/** A function is split once it has this many paths, and this many more for each of its trees. */
+const freePaths = 100;
+const pathsPerTree = 16;
 
-/** The misses of the memo tables after which a bag of messages is evidence enough, and after which their rate is. */
-const missesWithBag = 2000;
-const missesWithoutBag = 8000;
-/** Each initial state becomes a step. */
+/** Parts have fewer paths. */
+const shouldSplit: Policy['shouldSplit'] = ({ paths, trees }) => paths > freePaths + pathsPerTree * trees;
+
+/** The evidence for a trial: the misses of the memo tables so far, and their recent rate for each generated state. */
+const evidenceWithBag = { misses: 2000, missRate: 0.1 };
+const evidenceWithoutBag = { misses: 8000, missRate: 1 };
+/** Each initial state becomes a step, which is never freed. */
 const maxInitialStates = 20_000;
+/** The first misses take about this many times as long as compiling the model, so learned deltas get that head start. */
+const learningFactor = 7;
+const minCompileMs = 50;
 /** The share of the time for the engine that seems slower. It may only be cold. */
 const trailingShare = 0.05;
 /** After this long, an engine is warm, and its speed is known. */
 const warmMs = 2000;
-/** Without evidence, learned deltas are tried once their share is a second, and get no head start. */
-const lateTrialMs = 20_000;
-/** The first misses take about this many times as long as compiling the model. */
-const learningFactor = 7;
 /** What a worker adds, as a fraction of one thread. It fills memo tables of its own. */
 const workerGain = 0.35;
+/** Windows grow with an engine's time, so that a pause for the garbage collector or for a larger table decides nothing. */
+const minWindowMs = 100;
+const windowShare = 0.25;
 
 /** The recent cost of an engine for each generated state. */
 class Meter {
@@ -85,9 +88,8 @@ class Meter {
     this.#last = { generated, misses };
   }
 
-  /** Windows grow, so that a pause for the garbage collector or for a larger table decides nothing. */
   get isWindowFull(): boolean {
-    return this.#window.ms > Math.max(100, this.spentMs / 4);
+    return this.#window.ms > Math.max(minWindowMs, windowShare * this.spentMs);
   }
 
   closeWindow(): void {
@@ -109,10 +111,10 @@ export class EvidencePolicy implements Policy {
   readonly #deltas = new Meter();
   readonly #parallelSpeedup: number;
   readonly #now: () => number;
-  #turn: Turn = 'undecided';
+  #turn: Turn = 'memoizing';
   #since: number | undefined;
-  #nextReview = missesWithBag;
-  #trialMs: number | undefined;
+  #nextReview = evidenceWithBag.misses;
+  #headStartMs: number | undefined;
 
   constructor(threads: number, now = (): number => performance.now()) {
     this.#parallelSpeedup = 1 + workerGain * (threads - 1);
@@ -127,46 +129,36 @@ export class EvidencePolicy implements Policy {
     meter.add(now - (this.#since ?? now), generated, misses);
     this.#since = now;
     if (deltaSearch === undefined) return (this.#turn = this.#beforeTrial(memoizing));
-    this.#trialMs ??= learningFactor * Math.max(50, this.#deltas.spentMs);
+    this.#headStartMs ??= learningFactor * Math.max(minCompileMs, this.#deltas.spentMs);
     if (!meter.isWindowFull) return this.#turn;
     meter.closeWindow();
-    if (this.#deltas.spentMs > this.#trialMs || this.#memoizing.spentMs > lateTrialMs)
-      this.#turn = this.#afterWindow(memoizing, deltaSearch);
+    if (this.#deltas.spentMs > this.#headStartMs)
+      this.#turn = this.#afterWindow(memoizing, this.#headStartMs);
     return this.#turn;
   }
 
+  /** The evidence is reviewed whenever the misses have doubled. */
   #beforeTrial(search: MemoizingSearch): Turn {
     const meter = this.#memoizing;
-    const isLate = meter.spentMs > lateTrialMs;
-    if (meter.misses >= this.#nextReview || (isLate && meter.isWindowFull)) {
-      meter.closeWindow();
-      this.#nextReview = 2 * meter.misses;
-      const hasEvidence =
-        (meter.misses >= missesWithoutBag && meter.missRate >= 1) ||
-        (meter.missRate >= 0.1 && search.hasBag());
-      const isGrowing = 5 * search.queued > search.states && 4 * search.states < search.limit;
-      if (search.initialStates > maxInitialStates) return 'bail out';
-      if (isLate ? meter.missRate > 0.005 : hasEvidence && isGrowing) return 'deltas';
-    }
-    const minRate = meter.misses < missesWithBag ? 0.3 : 1;
-    const mayFindEvidence =
-      meter.misses < 1.5 * missesWithoutBag && meter.misses > minRate * search.generated;
-    return mayFindEvidence && meter.spentMs < warmMs / 2 ? 'undecided' : 'memoizing';
+    if (meter.misses < this.#nextReview) return 'memoizing';
+    meter.closeWindow();
+    this.#nextReview = 2 * meter.misses;
+    if (search.initialStates > maxInitialStates) return 'bail out';
+    const has = ({ misses, missRate }: typeof evidenceWithBag): boolean =>
+      meter.misses >= misses && meter.missRate >= missRate;
+    return has(evidenceWithoutBag) || (has(evidenceWithBag) && search.hasBag()) ? 'deltas' : 'memoizing';
   }
 
-  #afterWindow(search: MemoizingSearch, deltaSearch: SearchCounters): Turn {
+  #afterWindow({ hasWorkers }: MemoizingSearch, headStartMs: number): Turn {
     const memoizing = this.#memoizing;
     const deltas = this.#deltas;
-    const speedup = search.hasWorkers ? 1 : this.#parallelSpeedup;
-    const isAhead = deltaSearch.states > search.states;
-    // The engine that is behind has to catch up, and has been measured on earlier states, which are smaller.
-    if (deltas.costMs * (isAhead ? 0.75 : 1.5) < memoizing.costMs / speedup) {
-      const treesPay = 10 * deltas.missRate < memoizing.missRate;
-      const share = Math.min(1, (treesPay ? 1 : 4) * trailingShare * speedup);
+    // Workers that have started are in the measured cost.
+    const speedup = hasWorkers ? 1 : this.#parallelSpeedup;
+    if (deltas.costMs < memoizing.costMs / speedup) {
+      const share = Math.min(1, trailingShare * speedup);
       return memoizing.spentMs < Math.min(warmMs, share * deltas.spentMs) ? 'undecided' : 'deltas';
     }
-    if (deltas.spentMs > warmMs + (this.#trialMs as number)) return 'bail out';
-    const isLearningFast = deltas.missRate > 0.05 && 4 * deltas.missRate < memoizing.missRate;
-    return isLearningFast || deltas.spentMs < trailingShare * memoizing.spentMs ? 'deltas' : 'memoizing';
+    if (deltas.spentMs > headStartMs + warmMs) return 'bail out';
+    return deltas.spentMs < trailingShare * memoizing.spentMs ? 'deltas' : 'memoizing';
   }
 }

@@ -19,9 +19,6 @@ export class MemoizedFunction {
   /** These counters decide when to split, and affect no result. */
   trees = 0;
   paths = 0;
-  walks = 0;
-  /** The total length of the paths. */
-  reads = 0;
 
   constructor(evaluate: MemoizedFunction['evaluate']) {
     this.evaluate = evaluate;
@@ -179,7 +176,7 @@ export class Trees {
     const { roots } = memoized;
     const root =
       (argument < roots.length ? (roots[argument] as number) : 0) || this.#root(memoized, argument);
-    const leaf = root > 0 ? this.#walk(memoized, root) : root;
+    const leaf = root > 0 ? this.#walk(root) : root;
     return leaf === 0 ? this.#learn(memoized, argument) : ~leaf;
   }
 
@@ -207,7 +204,7 @@ export class Trees {
     return answer;
   }
 
-  #walk(memoized: MemoizedFunction, root: number): number {
+  #walk(root: number): number {
     let nodes = this.#nodes;
     let { cells, ordinals } = this.#facts;
     let node = root;
@@ -239,7 +236,6 @@ export class Trees {
     } while (node > 0);
     this.reads |= reads;
     this.nextReads |= nextReads;
-    memoized.walks++;
     return node;
   }
 
@@ -270,7 +266,6 @@ export class Trees {
       const result = memoized.evaluate(argument);
       if (frame.owed !== undefined) for (const { id } of frame.owed) this.read(id);
       if (this.#edges.get(frame.node, frame.answer) !== 0) throw unrecordedRead();
-      memoized.reads += frame.answers.size;
       this.#edges.add(frame.node, frame.answer, ~result);
       return result;
     } catch (error) {
