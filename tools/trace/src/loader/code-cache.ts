@@ -52,7 +52,7 @@ export function openCodeCache(key: string): CodeCache {
 }
 
 function cacheFile(key: string): string | undefined {
-  // Node cannot tell who owns a file on Windows. Under sudo, root would create directories in the caller's HOME.
+  // Node reports no file owners on Windows. Under sudo, root would create directories in the caller's HOME.
   if (process.platform === 'win32' || process.env['SUDO_UID'] !== undefined) return undefined;
   try {
     return resolve(cacheDirectory(process.env), 'code', crc32(key).toString(16));

@@ -67,7 +67,7 @@ export function newFrame(isSplit: boolean, node = 0, answer = 0): Frame {
 /**
  * A node has its query and the bit of its variable, and caches some edges: its last answer with that child, and the
  * children for the first four facts of its slot. A child is a node, the complement of a result, or 0 if it is missing.
- * The offsets are literals, because V8 does not fold the constants of a bundle.
+ * The offsets are literals, because V8 does not fold the constants of the library's bundle.
  */
 const nodeSize = 8;
 

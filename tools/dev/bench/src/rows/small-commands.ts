@@ -47,7 +47,8 @@ export function smallBenchmarks({ root, scratch }: BenchContext): readonly Bench
           expectedOutput,
         },
       });
-      const [subject, baseline] = ['synod', release.name].map(variant) as [Variant, Variant];
+      const subject = variant('synod');
+      const baseline = variant(release.name);
       return {
         id: `small-${id}-${cache}`,
         group: 'small',
