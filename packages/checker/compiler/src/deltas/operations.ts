@@ -141,8 +141,9 @@ export const formulaShortcuts: Readonly<Record<string, Shortcut>> = {
   restrict(domain: Operand, getFunction: () => Operand, isEvaluated: boolean) {
     if (!hasForm(domain, 'set') || domain.source.variable.kind !== 'map') return undefined;
     // The patch may remove as many elements as it has entries.
-    for (let count = 0; !isEvaluated && count <= domain.patch.size; count++)
-      if (domain.source.hasCount(count)) return undefined;
+    if (!isEvaluated)
+      for (let count = 0; count <= domain.patch.size; count++)
+        if (domain.source.hasCount(count)) return undefined;
     const f = getFunction();
     const { variable, side } = domain.source;
     if (!hasForm(f, 'map') || f.source.variable !== variable || f.source.side !== side) return undefined;

@@ -303,14 +303,17 @@ function declaredAbove(
   { scope }: LevelEnvironment,
 ): readonly Definition[] {
   const above = scope.module.recursive.filter(({ span }) => isBefore(span, unit.span));
-  const isInside = (inner: Span, outer: Span): boolean => !isBefore(inner, outer) && !isBefore(outer, inner);
   const own = above.filter(
-    ({ span }) => isInside(span, letSpan) && !definitions.some((other) => isInside(span, other.span)),
+    ({ span }) => overlap(span, letSpan) && !definitions.some((other) => overlap(span, other.span)),
   );
   // A LET that was built around a subexpression does not span its declarations.
   return definitions.filter((other) =>
     (other === unit ? above : own).some(({ name }) => name === sourceName(other.name)),
   );
+}
+
+function overlap(a: Span, b: Span): boolean {
+  return !isBefore(a, b) && !isBefore(b, a);
 }
 
 function namesOf(parameters: readonly { readonly name: string }[]): readonly string[] {
