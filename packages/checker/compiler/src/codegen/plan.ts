@@ -1,6 +1,6 @@
 import { unassignedRemedy } from '../diagnose/unassigned.js';
 import { completionTest, leadingTest } from '../incremental/plan-tests.js';
-import { builtin, type Formula, type Local, splitBounds } from '../ir/formula.js';
+import { builtin, type Formula, type FormulaBound, type Local, splitBounds } from '../ir/formula.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
@@ -220,7 +220,7 @@ export function writeCompose(w: CodeWriter, { left, right }: Formula<'compose'>)
   return reachesCode(stepWriter, plan, { onState, keptVariables: w.analysis.reads(right).now });
 }
 
-/** A symbolic set, such as `[a : S, b : T]`, is expanded up to this size. The sizes of nested ones multiply. */
+/** A symbolic set, such as `[a : S, b : T]`, is expanded up to this size, multiplied by those of the sets around or within it. */
 export const maxSymbolicElements = 256;
 
 /** The names that are bound to constants. */
@@ -232,7 +232,7 @@ export type Constants = ReadonlySet<Local>;
  * each leaf's successor function to `add`, followed by the arguments that `memoCode` generates.
  *
  * @param memoCode undefined if the leaves are not memoized
- * @param room code for the factor by which symbolic sets may still multiply the leaves
+ * @param expanded the enclosing quantifiers
  */
 export function writeLeaves(
   w: CodeWriter,
@@ -240,29 +240,29 @@ export function writeLeaves(
   target: Pick<PlanContext, 'onState' | 'choices'>,
   memoCode: ((inner: CodeWriter, plan: Plan, constants: Constants) => string) | undefined,
   constants: Constants = new Set(),
-  room: string = String(maxSymbolicElements),
+  expanded: readonly FormulaBound[] = [],
 ): void {
   const isConstant = (formula: Formula): boolean => w.analysis.isConstant(formula, constants);
   if (plan.step === 'either') {
-    for (const branch of plan.branches) writeLeaves(w, branch, target, memoCode, constants, room);
+    for (const branch of plan.branches) writeLeaves(w, branch, target, memoCode, constants, expanded);
   } else if (plan.step === 'each' && isConstant(plan.bound.set)) {
     const bound = new Set([...constants, ...plan.bound.locals]);
-    const expand = (left: string): void =>
-      writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, target, memoCode, bound, left));
-    if (isExplicitSet(plan.bound.set)) return expand(room);
+    const bounds = [...expanded, plan.bound];
+    const expand = (): void =>
+      writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, target, memoCode, bound, bounds));
+    if (bounds.every(({ set }) => isExplicitSet(set))) return expand();
     // Only memoization gains from more leaves, and a trace asks for one step at a time.
     if (memoCode === undefined || w.followsTraces) return writeLeaf(w, plan, target, memoCode, constants);
-    const size = `${w.call('sizeOf', w.value(plan.bound.set))} ** ${splitBounds([plan.bound]).length}`;
-    const left = w.temporary(`${room} / ${size}`, 'room');
-    w.block(`if (${left} >= 1)`, () => expand(left));
+    const sizes = splitBounds(bounds).map(({ set }) => w.call('sizeOf', w.value(set)));
+    w.block(`if (${sizes.join(' * ')} <= ${maxSymbolicElements})`, expand);
     w.block('else', () => writeLeaf(w, plan, target, memoCode, constants));
   } else if (plan.step === 'when' && isConstant(plan.condition)) {
     w.block(`if (${w.boolean(plan.condition)})`, () =>
-      writeLeaves(w, plan.next, target, memoCode, constants, room),
+      writeLeaves(w, plan.next, target, memoCode, constants, expanded),
     );
   } else if (plan.step === 'bind' && plan.definitions.every(({ body }) => isConstant(body))) {
     withDefinitions(w, plan.definitions, (inner) =>
-      writeLeaves(inner, plan.next, target, memoCode, constants, room),
+      writeLeaves(inner, plan.next, target, memoCode, constants, expanded),
     );
   } else writeLeaf(w, plan, target, memoCode, constants);
 }

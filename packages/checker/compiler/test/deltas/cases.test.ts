@@ -261,6 +261,9 @@ Next == ${choice} : Cardinality(mail) < 2 /\ mail' = mail \cup {${value}}`,
     [raw`\E m \in [box : {}]`, 'm', 0],
     [raw`\E m \in [box : 1..257]`, 'm.box % 3', 1],
     [raw`\E m \in [box : 1..17] : \E n \in [box : 1..17]`, '(m.box + n.box) % 3', 17],
+    [raw`\E m \in [box : 1..17] : \E n \in 1..17`, '(m.box + n) % 3', 17],
+    [raw`\E n \in 1..17 : \E m \in [box : 1..17]`, '(m.box + n) % 3', 17],
+    [raw`\E n \in 1..3 : \E m \in [box : 1..n]`, '(m.box + n) % 3', 6],
   ])('is split by the size of the set: %s', async (choice, value, leaves) => {
     const engine = await engineOf(model(choice, value));
     expect(walkSupportOf(engine)?.disjuncts()).toHaveLength(leaves);
