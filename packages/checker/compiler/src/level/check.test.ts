@@ -67,6 +67,14 @@ describe('a level error', () => {
       'ASSUME LET RECURSIVE f(_), g(_) f(n) == g(n) g(n) == IF n = 0 THEN x ELSE f(0) IN f(1) = 1',
       'an assumption must be a constant expression (level 0), but this is a state function (level 1)',
     ],
+    [
+      'ASSUME LET RECURSIVE f(_), g(_) f(n) == IF n = 0 THEN x ELSE g(0) g(n) == f(n) IN g(1) = 1',
+      'an assumption must be a constant expression (level 0), but this is a state function (level 1)',
+    ],
+    [
+      'RECURSIVE f(_), g(_), h(_)\nf(n) == IF n = 0 THEN x ELSE g(0)\ng(n) == h(n)\nh(n) == g(n) + f(n)\nASSUME h(1) = 1',
+      'an assumption must be a constant expression (level 0), but this is a state function (level 1)',
+    ],
     ['D == @', '`@` is allowed only inside EXCEPT'],
   ])('in %s names the rule and the cause', async (units, message) => {
     await expect(check(units)).rejects.toThrow(message);

@@ -173,6 +173,32 @@ export function builtinOperator(
   };
 }
 
+/** One analysis of an operator's body. */
+interface Pass {
+  isActive: boolean;
+  /** The outermost enclosing pass whose provisional result this one has used. */
+  assumes?: Pass;
+}
+
+/** The active passes, outermost first. */
+const passes: Pass[] = [];
+
+function during(pass: Pass, analyse: () => LevelInfo): LevelInfo {
+  passes.push(pass);
+  try {
+    return analyse();
+  } finally {
+    passes.pop();
+    pass.isActive = false;
+  }
+}
+
+function assume(outer: Pass): void {
+  const depth = passes.indexOf(outer);
+  for (const pass of passes.slice(depth + 1))
+    if (pass.assumes === undefined || passes.indexOf(pass.assumes) > depth) pass.assumes = outer;
+}
+
 /**
  * The level signature of a definition. The body is analysed once to infer the constraints on the parameters, and again
  * for each application with operator arguments. A recursive body is analysed until a fixed point is reached.
@@ -191,17 +217,26 @@ export function definedOperator(
   });
   let [bodyInfo, isAnalysing, isRecursive] = [constantLevel, false, false];
   let isAnalysed = false;
+  let lastPass: Pass | undefined;
   const body = (): LevelInfo => {
     isRecursive ||= isAnalysing;
-    if (isAnalysing || isAnalysed) return bodyInfo;
+    if (isAnalysed) return bodyInfo;
+    // With mutual recursion, a result holds only for the pass of the operator whose unfinished level it used.
+    const unfinished = isAnalysing ? lastPass : lastPass?.assumes;
+    if (unfinished?.isActive === true) {
+      assume(unfinished);
+      return bodyInfo;
+    }
     isAnalysing = true;
     let [previous, current] = ['', ''];
     do {
       previous = current;
-      bodyInfo = analyse(formals);
+      lastPass = { isActive: true };
+      bodyInfo = during(lastPass, () => analyse(formals));
       if (isRecursive) current = JSON.stringify([bodyInfo.level, bodyInfo.dependsOn.size, parameters]);
     } while (current !== previous);
-    [isAnalysing, isAnalysed] = [false, true];
+    isAnalysing = false;
+    isAnalysed = lastPass.assumes === undefined;
     return bodyInfo;
   };
   return {
