@@ -20,6 +20,7 @@ import type { TlcModel } from '@synod/trace-validation/node/internal';
 import type { ValidationContext } from './context.js';
 import type { Settings } from './options.js';
 import { findNamedModule, ownModuleOf, wins } from './own-module.js';
+import { currentModelName, withCurrentModel } from './renamed-model.js';
 
 /** The model that a trace is validated against. */
 export type Target = Model | TraceValidator;
@@ -58,8 +59,11 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
     // The ReplicatedLog runs that `--engine window` supports are separated and validated before this point.
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
-    if ((graph ?? spec) !== undefined)
-      return chooseForUserFiles(options, () => once('user', () => openSelected(host, options, expired)));
+    if ((graph ?? spec) !== undefined) {
+      const named = await withCurrentModel(context, trace);
+      const open = (): Promise<Model> => openSelected(host, named, expired);
+      return chooseForUserFiles(named, () => once(`user ${named.spec}`, open));
+    }
     const own = await ownModuleOf(trace.header, context);
     if (own && wins(own)) return chooseOwn(own.file, own.model);
     if (options.constant !== undefined) {
@@ -179,14 +183,6 @@ function isUnboundedRaft({ models }: Project, { header }: Trace, options: Settin
   const { model = header.model, engine } = options;
   if (model === undefined) return header.spec === 'Raft' && engine !== 'graph' && engine !== 'tlc';
   return engine === 'model' && models.some(({ name, module }) => name === model && module === 'Raft');
-}
-
-/** 1.3.0 called MCObservedPaxosMembers by the other name. Only it has these variables and this rule. */
-function currentModelName(name: string | undefined, { header, events }: Trace): string | undefined {
-  if (name !== 'MCObservedPaxos') return name;
-  const waived = JSON.stringify(header.constants.get('Waived') ?? []);
-  const hasMembers = events.some(({ state }) => state.has('configured') || state.has('members'));
-  return hasMembers || waived.includes('"AdoptsHighestVote"') ? 'MCObservedPaxosMembers' : name;
 }
 
 async function openRaft(project: Project, { invariants }: Settings): Promise<Target> {

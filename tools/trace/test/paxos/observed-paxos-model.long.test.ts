@@ -1,5 +1,6 @@
 // Traces, cfg files and modules that were written for the MCObservedPaxos of 1.2.0 or 1.3.0.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
 import { expect, it } from 'vitest';
@@ -68,6 +69,23 @@ it.each<[string, readonly string[], object, object?]>([
     { model: 'MCObservedPaxos', constants: { Waived: ['Agreement', 'AdoptsHighestVote'] } },
   ],
   ['"model" and a variable of 1.3.0', [], { model: 'MCObservedPaxos' }, { configured: { '#set': [] } }],
+  ['--spec and the module of 1.3.0', bundled, { spec: 'ObservedPaxosMembers' }],
+  [
+    '--spec and a variable of 1.3.0',
+    bundled,
+    { spec: 'ObservedPaxosMembers' },
+    { configured: { '#set': [] } },
+  ],
+  [
+    '--spec, its cfg file and the module of 1.3.0',
+    [...bundled, '--cfg', join(specs, 'MCObservedPaxos.cfg')],
+    { spec: 'ObservedPaxosMembers' },
+  ],
+  [
+    'a cfg file and the module of 1.3.0',
+    [...bundled, '--cfg', 'WithoutS.cfg'],
+    { spec: 'ObservedPaxosMembers', constants: { Slot: [1, 2] } },
+  ],
   ['a cfg file with S', [...bundled, '--cfg', 'WithS.cfg', '--deny', 'all'], { constants: { S: 2 } }],
   ['a cfg file without S', [...bundled, '--cfg', 'WithoutS.cfg'], { spec: 'MCObservedPaxos' }],
   ['a module that extends the model', mine, {}],
@@ -96,6 +114,12 @@ it('keeps the operators of 1.3.0 that no rule uses', () =>
 EXTENDS MCObservedPaxosMembers
 Ends == \A n \in Node : AgreesOnEnd(n, 1) /\ ~Disagrees(n, 1, members[1])
 ====`,
+  }));
+
+it("never replaces a user's module of that name", () =>
+  expectStatus(2, ['--spec', 'MCObservedPaxos.tla', '--cfg', 'WithoutS.cfg', '--library', specs], {
+    'run.ndjson': trace({ spec: 'ObservedPaxosMembers' }, 'v1'),
+    'MCObservedPaxos.tla': readFileSync(join(specs, 'MCObservedPaxos.tla'), 'utf8'),
   }));
 
 it('rejects a trace with another S', async () => {
