@@ -132,6 +132,17 @@ D == ${text}`;
     expect(found).toBe(level);
   });
 
+  it('is inferred through 40 nested cycles of operators', async () => {
+    const names = Array.from({ length: 40 }, (_, index) => `f${index}`);
+    const call = (index) => (index in names ? `${names[index]}(n - 1)` : index < 0 ? '0' : 'x');
+    const units = [
+      `RECURSIVE ${names.map((name) => `${name}(_)`).join(', ')}`,
+      ...names.map((name, index) => `${name}(n) == ${call(index - 1)} + ${call(index + 1)}`),
+      'D == f0(1)',
+    ];
+    await expect(check(units.join('\n'), 'SYMMETRY D')).rejects.toThrow('(level 1)');
+  });
+
   it('is inferred for a recursive higher-order operator', async () => {
     await expect(
       check(`RECURSIVE Fold(_, _, _)

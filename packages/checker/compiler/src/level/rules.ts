@@ -218,6 +218,8 @@ export function definedOperator(
   let [bodyInfo, isAnalysing, isRecursive] = [constantLevel, false, false];
   let isAnalysed = false;
   let lastPass: Pass | undefined;
+  // It outlives a provisional result, so an unchanged operator takes one pass. Two at each depth would be exponential.
+  let signature = '';
   const body = (): LevelInfo => {
     isRecursive ||= isAnalysing;
     if (isAnalysed) return bodyInfo;
@@ -228,13 +230,13 @@ export function definedOperator(
       return bodyInfo;
     }
     isAnalysing = true;
-    let [previous, current] = ['', ''];
+    let previous: string;
     do {
-      previous = current;
+      previous = signature;
       lastPass = { isActive: true };
       bodyInfo = during(lastPass, () => analyse(formals));
-      if (isRecursive) current = JSON.stringify([bodyInfo.level, bodyInfo.dependsOn.size, parameters]);
-    } while (current !== previous);
+      if (isRecursive) signature = JSON.stringify([bodyInfo.level, bodyInfo.dependsOn.size, parameters]);
+    } while (signature !== previous);
     isAnalysing = false;
     isAnalysed = lastPass.assumes === undefined;
     return bodyInfo;
