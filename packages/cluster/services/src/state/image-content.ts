@@ -103,7 +103,10 @@ export function isEmptied(stored: Image, restored: Image, initial: Image | undef
   return !isSame(stored, restored) && looksEmptied(stored, restored, initial);
 }
 
-/** Like `isSame`, but a digest that misreads a snapshot just as `restore` does would find it empty too. */
+/**
+ * Whether `restore` has kept the state of a snapshot, for starts, trials at a stop and `restoreBackup`. `isSame` is not
+ * enough, because a digest that misreads a snapshot just as `restore` does would find it empty too.
+ */
 export function keepsState(stored: Image, restored: Image | undefined, initial: Image | undefined): boolean {
   if (restored === undefined || !isSame(stored, restored)) return false;
   return (

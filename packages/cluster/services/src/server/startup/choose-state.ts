@@ -153,7 +153,8 @@ async function undoDeclaredVersion(
   const wasMisread = doubt?.isDeclared === true && doubt.reason === 'changedSnapshot';
   if (!wasMisread || !kept.includes(doubt.index) || (await sharesState(restored, evidence))) return undefined;
   const { image } = await rebuilder.stored(doubt.index);
-  if (!isSame(await rebuilder.tryReplay(doubt.index, doubt.index), image)) return undefined;
+  const reread = await rebuilder.tryReplay(doubt.index, doubt.index);
+  if (!keepsState(image, reread, rebuilder.initial)) return undefined;
   const replayed = await rebuilder.tryReplay(doubt.index, latest);
   return replayed && rebuilder.machine.digest === results ? rollBack(doubt.index, evidence) : undefined;
 }
@@ -189,6 +190,8 @@ function isMisread(restored: Image, replayed: Image | undefined, evidence: Evide
   // No `restore` has had a part in this replay.
   const isComplete = from === 0 && replayed !== undefined;
   if (reproduces(restored, evidence) || (isComplete && isSame(replayed, restored))) return false;
+  // The writer dropped the same data, and the digest ignores it. It may be obsolete, as in a drained queue.
+  if (isSame(stored, restored) && restoresLikeWriter(restored, evidence)) return false;
   if (isEmptied(stored, restored, initial)) return true;
   if (!dropsValues(stored, restored, initial)) return false;
   const wasReadable = notes.roundTrip?.index === latest && notes.roundTrip.isFaithful;

@@ -25,7 +25,10 @@ export async function recoverState(startFrom: 'log' | number, evidence: Evidence
   const original = from === 0 ? restored : (await rebuilder.stored(from)).image;
   if (original && restored && isEmptied(original, restored, rebuilder.initial)) throw misreadError(from);
   await rebuilder.replayTo(latest);
-  const isFaithful = isSame(restored, original) || (reorders && mayBeReordered(restored, original));
+  const isFaithful =
+    original !== undefined && isSame(restored, original)
+      ? keepsState(original, restored, rebuilder.initial)
+      : reorders && mayBeReordered(restored, original);
   const warning = isFaithful && !isRepeated ? undefined : 'changedSnapshot';
   // A rollback ends with a snapshot of the log, which would pass an incomplete `snapshot` on to lagging members.
   if (from === evidence.from && isSame(await rebuilder.image(), stored))

@@ -4,6 +4,7 @@ import type { RecoveryPoint } from '@synod/log/internal';
 import type { StateMachine } from '../../state/application.js';
 import { isSame } from '../../state/equality.js';
 import { type Image } from '../../state/image.js';
+import { keepsState } from '../../state/image-content.js';
 import { isFaithfulRoundTrip } from '../../state/image-order.js';
 import { createStateMachine } from '../../state/machine.js';
 import { withTimeout } from '../../util/async.js';
@@ -35,19 +36,22 @@ export async function recordRoundTrip(
       () => undefined,
     );
     await chunks.return();
-    const isFaithful = await isFaithfulRoundTrip(stored, image, async () => {
+    const restoreAgain = async (): Promise<Image | undefined> => {
       const second = createStateMachine(create());
       const bytes = await buffer(Readable.from(machine.snapshot()));
       await second.restore(Readable.from([bytes]), index);
       return imageOfState(second);
-    }).catch(() => false);
+    };
+    const isFaithful = isSame(stored, image)
+      ? keepsState(stored, image, rebuilder.initial)
+      : await isFaithfulRoundTrip(stored, image, restoreAgain).catch(() => false);
     const roundTrip = { index, digest: image?.digest, isFaithful };
     return { ...notes, isShared: undefined, roundTrip };
   };
   return withTimeout(timeoutMs, attempt(), () => undefined).catch(() => notes);
 }
 
-/** Repeats a trial that has found another order, because release 1.2.0 took misplaced values for that too. */
+/** Repeats a trial that has accepted other bytes: release 1.2.0 accepted misplaced values, and 1.4.0 a total loss. */
 export async function recheckRoundTrip(
   point: RecoveryPoint,
   create: () => StateMachine,

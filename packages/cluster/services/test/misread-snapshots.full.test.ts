@@ -1,0 +1,190 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer, json, text } from 'node:stream/consumers';
+import { deserialize, serialize } from 'node:v8';
+import { type ReplicateOptions, type RestoreOptions, replicate, restoreBackup } from '@synod/services';
+import { freeAddress, temporaryDir } from '@synod/testing';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { type Code, deployedCluster, until } from './deployed-cluster.js';
+import { eventually } from './etcd/served-members.js';
+
+type Chunks = AsyncIterable<Uint8Array>;
+
+const one = ['a1'];
+const three = ['a1', 'a2', 'a3'];
+
+/** Warnings about the network and the disk depend on timing. */
+const aboutState = /^(?:state|digest|key-order|different|unstable|snapshot-not|no-snapshot|migration)/;
+
+/** A cluster that has executed the commands, and records what its members log. */
+async function filled(code: Code, commands: number[], options: Partial<ReplicateOptions> = {}, ids = one) {
+  const lines: { level: string; event: string; detail: unknown }[] = [];
+  const log: ReplicateOptions['log'] = ({ level, event, fields }) =>
+    void lines.push({ level, event, detail: fields['detail'] });
+  const tick = ids === one ? 3 : 20;
+  const cluster = await deployedCluster(code, { check: false, log, tick, ...options }, ids);
+  await Promise.all(commands.map((command) => cluster.member('a1').execute(command)));
+  const status = (id = 'a1') => cluster.member(id).status();
+  return {
+    ...cluster,
+    status,
+    logged: (name: string) => lines.filter(({ event }) => event === name),
+    alarms: () =>
+      lines
+        .filter(({ level, event }) => level !== 'info' && aboutState.test(event))
+        .map(({ event }) => event),
+    compact: async (id = 'a1'): Promise<void> => {
+      await cluster.member(id).read();
+      const { slot } = status(id);
+      cluster.member(id).takeSnapshot();
+      await until(() => status(id).snapshot >= slot);
+    },
+  };
+}
+
+async function restored(code: Code, file: string, options: Partial<RestoreOptions> = {}) {
+  const target = { id: 'b1', data: temporaryDir() };
+  const address = await freeAddress();
+  const { isUnconfirmed } = await restoreBackup(code, file, { ...target, address, ...options });
+  const member = await replicate(code, { ...target, members: { b1: address }, tick: 3, log() {} });
+  onTestFinished(() => member.stop());
+  const served = await eventually(() => member.read());
+  expect(member.status().unconfirmed !== undefined).toBe(isUnconfirmed === true);
+  return { served, isUnconfirmed };
+}
+
+/** A command adds a job, and its negation finishes it. `restore` leaves out the finished ones. */
+function jobQueue({ hasDigest = false, machineVersion = 1 } = {}): Code {
+  type Job = { readonly id: number; isDone: boolean };
+  const read = async (chunks: Chunks) =>
+    ((await json(chunks)) as { jobs: Job[] }).jobs.filter(({ isDone }) => !isDone);
+  return () => {
+    let jobs: Job[] = [];
+    return {
+      machineVersion,
+      apply(id) {
+        if (id > 0) jobs.push({ id, isDone: false });
+        for (const job of jobs) job.isDone ||= job.id === -id;
+      },
+      query: () => jobs.filter(({ isDone }) => !isDone).length,
+      snapshot: () => [JSON.stringify({ jobs })],
+      async restore(chunks) {
+        jobs = await read(chunks);
+      },
+      ...(hasDigest && { digestSnapshot: async (chunks: Chunks) => JSON.stringify(await read(chunks)) }),
+    };
+  };
+}
+
+describe('a field that restore and digestSnapshot read alike', () => {
+  /** `snapshot` writes the field `rows`. */
+  function table(field: string, machineVersion = 1): Code {
+    const read = async (chunks: Chunks): Promise<Map<number, string>> =>
+      deserialize(await buffer(chunks))[field] ?? new Map();
+    return () => {
+      let rows = new Map<number, string>();
+      return {
+        machineVersion,
+        apply: (key) => void rows.set(key, `value ${key}`),
+        query: () => rows.size,
+        snapshot: () => [serialize({ rows })],
+        async restore(chunks) {
+          rows = await read(chunks);
+        },
+        digestSnapshot: async (chunks) => JSON.stringify([...(await read(chunks))]),
+      };
+    };
+  }
+  const keys = Array.from({ length: 300 }, (_, key) => key);
+
+  describe.each([
+    ['misread', 'Rows', true],
+    ['read correctly', 'rows', false],
+  ])('and that is %s', (_, field, isLost) => {
+    test.each<[string, Partial<ReplicateOptions>, Partial<ReplicateOptions>]>([
+      ['a crash', { snapshotOnStop: false }, {}],
+      ['a graceful stop', {}, {}],
+      ['a graceful stop, from the snapshot', {}, { startFrom: 'snapshot' }],
+      ['a graceful stop, from the log', {}, { startFrom: 'log' }],
+    ])('is judged alike after %s', async (_, before, after) => {
+      const { compact, deploy, expectServing, status, backUp, alarms } = await filled(
+        table(field),
+        keys,
+        before,
+      );
+      await compact();
+      await deploy(table(field), one, after);
+      await expectServing(isLost ? 0 : 300);
+      expect(status().unconfirmed !== undefined).toBe(isLost);
+      expect((await backUp()).isUnconfirmed === true).toBe(isLost);
+      const warnings = alarms().filter((event) => !event.endsWith('rebuilt'));
+      expect(warnings).toEqual(isLost ? ['state-unconfirmed'] : []);
+    });
+
+    test('is judged alike by restoreBackup', async () => {
+      const { file } = await (await filled(table(field), keys)).backUp();
+      const expected = isLost ? { served: 0, isUnconfirmed: true } : { served: 300 };
+      expect(await restored(table(field), file)).toEqual(expected);
+    });
+  });
+
+  test('is recovered with corrected code', async () => {
+    const { compact, deploy, expectServing, status } = await filled(table('Rows'), keys);
+    await compact();
+    await deploy(table('Rows'));
+    await expectServing(0);
+    expect(status().unconfirmed).toBeDefined();
+    await deploy(table('rows'), one, { startFrom: 'log' });
+    await expectServing(300);
+    expect(status().unconfirmed).toBeUndefined();
+  });
+
+  test.each([
+    ['Rows', 0, true],
+    ['rows', 300, false],
+  ])(
+    'undoes a faulty version unasked only if it is read correctly: %s',
+    async (field, rows, isUnconfirmed) => {
+      const { compact, deploy, expectServing, status } = await filled(table('rows'), keys, {
+        snapshotOnStop: false,
+      });
+      await compact();
+      await deploy(() => {
+        const machine = table('rows', 2)();
+        return {
+          ...machine,
+          async restore(chunks) {
+            await machine.restore(chunks);
+            machine.apply(-1, undefined as never);
+          },
+        };
+      });
+      await expectServing(301);
+      await deploy(table(field));
+      await expectServing(rows);
+      expect(status().unconfirmed !== undefined).toBe(isUnconfirmed);
+    },
+  );
+
+  test('raises no alarm if only finished jobs are dropped, and others remain', async () => {
+    const code = jobQueue({ hasDigest: true });
+    const { compact, deploy, expectServing, alarms } = await filled(code, [1, 2, -1], { check: true });
+    await compact();
+    await deploy(code);
+    await expectServing(1);
+    expect(alarms()).toEqual([]);
+  });
+
+  test.each([1, 2])(
+    'lets a drained queue start with version %i, and be confirmed',
+    async (machineVersion) => {
+      const cluster = await filled(jobQueue({ hasDigest: true }), [1, -1]);
+      await cluster.compact();
+      await cluster.deploy(jobQueue({ hasDigest: true, machineVersion }));
+      await cluster.expectServing(0);
+      await cluster.member('a1').confirmState();
+      await until(() => cluster.status().machineVersion === machineVersion);
+      expect(cluster.status().unconfirmed).toBeUndefined();
+    },
+  );
+});
