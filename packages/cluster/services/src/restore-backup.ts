@@ -73,6 +73,9 @@ async function restoreAndCompare(create: () => StateMachine, backup: Backup): Pr
   if (isStore) return { machine, isUnconfirmed };
   const restored = await imageOfState(machine);
   const { image: stored } = await readStored(readChunks(backup), application);
+  const digestFailure = stored.digestFailure ?? restored?.digestFailure;
+  if (digestFailure !== undefined)
+    process.emitWarning(digestFailure, { type: 'SynodWarning', code: 'digest-failed' });
   if (keepsState(stored, restored, initial)) return { machine, isUnconfirmed };
   if (restored && isEmptied(stored, restored, initial))
     throw new ServiceError(

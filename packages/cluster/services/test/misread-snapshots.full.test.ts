@@ -188,3 +188,100 @@ describe('a field that restore and digestSnapshot read alike', () => {
     },
   );
 });
+
+describe('digestSnapshot', () => {
+  const count = async (chunks: Chunks) => String(Number.parseInt(await text(chunks), 10));
+
+  let snapshots = 0;
+
+  /** No two of its snapshots have the same bytes. */
+  function counter(digestSnapshot: (chunks: Chunks, version?: number) => unknown): Code {
+    return () => {
+      let sum = 0;
+      return {
+        apply: (number) => (sum += number),
+        query: () => sum,
+        snapshot: () => [`${sum} in snapshot ${(snapshots += 1)}`],
+        async restore(chunks) {
+          sum = Number(await count(chunks));
+        },
+        digestSnapshot: digestSnapshot as never,
+      };
+    };
+  }
+  function throwing(): never {
+    throw new ReferenceError('createHash is not defined');
+  }
+  const cause = 'threw ReferenceError: createHash is not defined';
+  const failure = (detail: string) => ({
+    level: 'error',
+    event: 'digest-failed',
+    detail: expect.stringContaining(`"digestSnapshot" ${detail}`),
+  });
+
+  test.each<[string, (chunks: Chunks) => unknown]>([
+    [cause, throwing],
+    ["threw { code: 'locked' }", () => Promise.reject({ code: 'locked' })],
+    ['returned ArrayBuffer', async (chunks) => crypto.subtle.digest('SHA-256', await buffer(chunks))],
+    ['returned Undefined', async (chunks) => void (await text(chunks))],
+    ['left data unread', () => 'live state'],
+  ])('is reported once by the determinism check if it %s', async (detail, digest) => {
+    const { member, logged, alarms } = await filled(counter(digest), [5], { check: true });
+    await until(() => alarms().length > 0);
+    await member('a1').stop();
+    expect(logged('digest-failed')).toEqual([failure(detail)]);
+    expect(alarms()).toEqual(['digest-failed']);
+  });
+
+  test('is reported by a start, before the state is unconfirmed', async () => {
+    const { compact, deploy, logged, alarms } = await filled(counter(count), [5]);
+    await compact();
+    await deploy(counter(throwing));
+    expect(logged('digest-failed')).toEqual([failure(cause)]);
+    expect(alarms()).toEqual(['digest-failed', 'state-unconfirmed']);
+  });
+
+  test('is reported by the trial at a stop', async () => {
+    const { stop, logged } = await filled(counter(throwing), [5]);
+    await stop('a1');
+    expect(logged('digest-failed')).toEqual([failure(cause)]);
+  });
+
+  test('is reported by each member that compares its state', async () => {
+    const { backUp, logged } = await filled(counter(throwing), [5], {}, three);
+    await expect(backUp()).rejects.toMatchObject({ code: 'no-backup' });
+    await until(() => logged('digest-failed').length >= 3);
+    expect(logged('digest-failed')).toEqual(three.map(() => failure(cause)));
+  });
+
+  test('is reported by restoreBackup', async () => {
+    const { file } = await (await filled(counter(count), [5])).backUp();
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    expect(await restored(counter(throwing), file)).toEqual({ served: 5, isUnconfirmed: true });
+    const options = { type: 'SynodWarning', code: 'digest-failed' };
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(cause), options);
+  });
+
+  test('is named by a rehearsal that it fails', async () => {
+    const { deploy, logged } = await filled(counter(count), [5]);
+    const code = counter((chunks, version) => (version === 2 ? throwing() : count(chunks)));
+    await deploy(() => ({ ...code(), machineVersion: 2 }));
+    await until(() => logged('migration-failed').length > 0);
+    expect(logged('migration-failed')[0]?.detail).toContain(cause);
+  });
+
+  test.each<[string, (chunks: Chunks) => unknown]>([
+    ['a string', count],
+    ['bytes', async (chunks) => Buffer.from(await count(chunks))],
+    [
+      'a string, except for the initial state',
+      async (chunks) => (await count(chunks)).replace(/^0$/, throwing),
+    ],
+  ])('raises no alarm if it returns %s', async (_, digest) => {
+    const { compact, deploy, expectServing, alarms } = await filled(counter(digest), [5], { check: true });
+    await compact();
+    await deploy(counter(digest));
+    await expectServing(5);
+    expect(alarms()).toEqual([]);
+  });
+});

@@ -40,6 +40,7 @@ function idleMember(role: string) {
       async () => ({ type: 'passed' }),
       () => {},
     ),
+    reporter: { onDigestFailure() {} },
     options: { id: 'a1' },
     hasFixedWording: false,
   });

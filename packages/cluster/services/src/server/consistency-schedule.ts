@@ -4,6 +4,7 @@ import { type Entry, encodeEntry, isReport } from '../protocol/entry.js';
 import { type Agreement, ConsistencyCheck, maxEntriesBetweenChecks } from '../state/consistency-check.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import { digestState, type StateDigests } from '../state/state-digest.js';
+import type { EventReporter } from './event-reporter.js';
 import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
 import type { VersionSupport } from './version-support.js';
@@ -14,6 +15,7 @@ export interface ConsistencyScheduleOptions {
   readonly log: Pick<ReplicatedLog, 'propose' | 'status' | 'barrier'>;
   readonly quarantine: Quarantine;
   readonly versions: VersionSupport;
+  readonly reporter: Pick<EventReporter, 'onDigestFailure'>;
   readonly options: Pick<ReplicateOptions, 'id' | 'compareEvery' | 'rotatingTrace' | 'checkReplay'>;
   /** See `ConsistencyCheckOptions`. */
   readonly hasFixedWording: boolean;
@@ -215,10 +217,11 @@ export class ConsistencySchedule {
   }
 
   async #computeStateDigests(): Promise<StateDigests> {
-    const { state, hasFixedWording, onStateDigest } = this.#context;
+    const { state, reporter, hasFixedWording, onStateDigest } = this.#context;
     const startedAt = performance.now();
     const { index = 0 } = state;
     const digests = await digestState(state, hasFixedWording);
+    reporter.onDigestFailure(digests.digestFailure);
     onStateDigest?.(index, digests.legacyState);
     this.#stateDigestMs = performance.now() - startedAt;
     // A check that another member has started counts too, or every member in a dispute would start its own.

@@ -51,9 +51,7 @@ export async function createMachine(
   const state = createStateMachine(application, observer, commands?.onCommand);
   const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
   const startup =
-    point &&
-    instance &&
-    new Startup({ point, instance, state, options, report: reporter.report, onReadable });
+    point && instance && new Startup({ point, instance, state, options, ...reporter, onReadable });
   const confirmation = hasRecoveryPoint ? new Confirmation(point, options.id, reporter.report) : undefined;
   const isUnconfirmed = (): boolean => confirmation?.isAwaited === true;
   const rehearse = await prepareRehearsal(
@@ -81,7 +79,7 @@ export async function createMachine(
 async function prepareApplication(
   create: () => StateMachine,
   { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
-  { onDivergence, report }: EventReporter,
+  { onDivergence, onDigestFailure, report }: EventReporter,
 ): Promise<(failed: AbortSignal) => StateMachine> {
   if (!check) return create;
   const problem = await checkSnapshotRoundTrip(create);
@@ -95,6 +93,7 @@ async function prepareApplication(
       onSnapshotError: (error) =>
         report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
       onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
+      onDigestFailure,
       onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
     });
 }

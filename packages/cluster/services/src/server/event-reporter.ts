@@ -2,6 +2,7 @@ import type { EventEmitter } from 'node:events';
 import { type NodeLog, RuntimeError } from '@synod/runtime';
 import { hasCode, ServiceError } from '../protocol/errors.js';
 import type { Divergence } from '../protocol/status.js';
+import type { DigestFailureListener } from '../state/equality.js';
 import type { Observer } from '../state/machine.js';
 import type { ServiceEvents } from './options.js';
 
@@ -13,6 +14,8 @@ export interface EventReporter extends Required<Observer> {
   readonly onFailure: (error: unknown) => ServiceError;
   readonly onDivergence: (divergence: Divergence) => void;
   readonly onDifferentResults: (divergence: Divergence) => void;
+  /** Reports the first failure of `digestSnapshot`, which would recur in every comparison. */
+  readonly onDigestFailure: DigestFailureListener;
   /** The last divergence that the determinism check has found within this member, if any. */
   localDivergence: Divergence | undefined;
   /** Whether the determinism check has found that a snapshot would not bring the state back. */
@@ -74,6 +77,15 @@ export const warnOperator: NodeLog = ({ event, message = event }) => {
     process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
 
+function withoutRepeats(report: EventReporter['report']): EventReporter['report'] {
+  const logged = new Set<string>();
+  return (level, event, detail) => {
+    const key = `${level} ${event}`;
+    if (!logged.has(key)) report(level, event, detail);
+    logged.add(key);
+  };
+}
+
 /** @param started resolves when the member is handed to its caller, who cannot listen before that */
 export function createEventReporter(
   options: { readonly log?: NodeLog },
@@ -88,6 +100,7 @@ export function createEventReporter(
     if (event === 'no-snapshot') reporter.hasLossySnapshots = true;
     log({ level, event, fields: { detail } });
   };
+  const reportOnce = withoutRepeats(report);
   const reported = { local: '', cluster: '', results: '' };
   const reporter: EventReporter = {
     localDivergence: undefined,
@@ -98,6 +111,9 @@ export function createEventReporter(
     onError(index, error) {
       const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
       log({ level: 'error', event: 'application-threw', fields: { index, detail } });
+    },
+    onDigestFailure(detail) {
+      if (detail !== undefined) reportOnce('error', 'digest-failed', detail);
     },
     onFailure(error) {
       const detail = `this member has stopped: ${error instanceof Error ? error.message : String(error)}`;

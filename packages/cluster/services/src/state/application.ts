@@ -93,7 +93,7 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   /**
    * Digests the state in a snapshot, for a format in which equal states can have different bytes, such as a database
    * file. Snapshots with equal digests count as the same state. It must read all chunks, and must neither read nor
-   * change this instance's state. If it throws, only equal bytes count.
+   * change this instance's state. If it fails, the member logs `digest-failed`, and only equal bytes count.
    */
   digestSnapshot?(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<string | Uint8Array>;
   /**

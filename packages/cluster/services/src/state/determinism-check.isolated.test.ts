@@ -20,6 +20,7 @@ function withCheck(create: () => unknown): {
     create: create as () => StateMachine,
     onDivergence: (index, afterRestore) => reports.push(afterRestore ? `lost by ${index}` : index),
     onSnapshotDefect: (defect) => reports.push(defect),
+    onDigestFailure: (detail) => detail && reports.push(detail),
     onTooLarge: () => reports.push('large'),
     onSnapshotError: (error) => reports.push((error as Error).message),
   });

@@ -4,6 +4,7 @@ import { deepCopy } from '../util/deep-copy.js';
 import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
 import { firstVersion, optionalMethods } from './application.js';
 import { attempt, capture } from './completion.js';
+import type { DigestFailureListener } from './equality.js';
 import { quotaPolicy, quotaPolicyOf, type WithQuota } from './quota.js';
 import { SnapshotAudit, type SnapshotDefect } from './snapshot-audit.js';
 import { copyState } from './snapshot-round-trip.js';
@@ -24,6 +25,7 @@ export interface DeterminismCheckOptions {
   readonly onSnapshotError: (error: unknown) => void;
   /** Called at most once, for a snapshot that is not stable or not isolated. The check continues. */
   readonly onSnapshotDefect: (defect: SnapshotDefect) => void;
+  readonly onDigestFailure: DigestFailureListener;
 }
 
 const maxStateBytes = 16_777_216;
@@ -41,7 +43,7 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
   const application = create();
   let [commandCount, nextRestoreAt, lastIndex] = [0, 1, 0];
   const recentQueries = createRecentQueries();
-  const audit = new SnapshotAudit(options.onSnapshotDefect);
+  const audit = new SnapshotAudit(options.onSnapshotDefect, options.onDigestFailure);
   let isRestored = false;
   let version = firstVersion;
   const diverge = (index: number, afterRestore: boolean): void => {

@@ -34,7 +34,7 @@ export async function imageOf(
   });
   const bytes = size > maxBytes ? undefined : Buffer.concat(kept);
   const byValue = bytes && addSerializedValue(0, bytes);
-  return { size, digest: byValue ?? digest, content, ...sums, isSerialized: byValue !== undefined, bytes };
+  return { size, digest: byValue ?? digest, ...content, ...sums, isSerialized: byValue !== undefined, bytes };
 }
 
 /** Skips the first two chunks of a snapshot: the length of the session table, and that table. */

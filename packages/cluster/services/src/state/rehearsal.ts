@@ -104,6 +104,7 @@ async function switchCopy(
   const copy = await load(create(), chunks, from);
   const roundTrip = async (saved: Chunks, version: number): Promise<Chunks> =>
     save(await load(create(), saved, version), version);
+  let digestFailure: string | undefined;
   const changeBetween = async (saved: Chunks, again: Chunks, version: number): Promise<Change> => {
     if (digestOf(again) === digestOf(saved)) return 'none';
     const wholeImage = (all: Chunks): Promise<Image> =>
@@ -111,6 +112,7 @@ async function switchCopy(
     const stored = await wholeImage(saved);
     const restored = await wholeImage(again);
     if (hasSameEntries(stored, restored)) return 'none';
+    digestFailure ??= stored.digestFailure ?? restored.digestFailure;
     const restoreAgain = (): Promise<Image> => roundTrip(again, version).then(wholeImage);
     return (await isFaithfulRoundTrip(stored, restored, restoreAgain)) ? 'order' : 'any';
   };
@@ -119,7 +121,8 @@ async function switchCopy(
     switchVersion({ version: from }, copy, to);
     const migrated = await save(copy, to);
     const after = await changeBetween(migrated, await roundTrip(migrated, to), to);
-    const problem = '"snapshot" gives different bytes after "restore" at version';
+    const cause = digestFailure === undefined ? '' : `${digestFailure}. `;
+    const problem = `${cause}"snapshot" gives different bytes after "restore" at version`;
     // Different bytes prove nothing about a state machine whose snapshots were not stable before either.
     if (after === 'any' && before !== 'any') throw new Error(`${problem} ${to}`);
     if (accepted === 'any') return;

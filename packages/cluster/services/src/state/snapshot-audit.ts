@@ -1,5 +1,5 @@
 import type { StateMachine } from './application.js';
-import { isSame, ownDigestOf } from './equality.js';
+import { type DigestFailureListener, isSame, ownDigestOf } from './equality.js';
 import { applicationChunks, type Image, imageOf } from './image.js';
 import { snapshotOf } from './snapshot-round-trip.js';
 
@@ -40,6 +40,7 @@ interface Replacement {
  */
 export class SnapshotAudit {
   readonly #onDefect: (defect: SnapshotDefect) => void;
+  readonly #onDigestFailure: DigestFailureListener;
   #hasReported = false;
   #nextAuditAt = 0;
   /** A snapshot of a known state, which starts just before a command and is read after later ones. */
@@ -51,8 +52,9 @@ export class SnapshotAudit {
       }
     | undefined;
 
-  constructor(onDefect: (defect: SnapshotDefect) => void) {
+  constructor(onDefect: (defect: SnapshotDefect) => void, onDigestFailure: DigestFailureListener) {
     this.#onDefect = onDefect;
+    this.#onDigestFailure = onDigestFailure;
   }
 
   /** Call it before each change to the shadow instance. */
@@ -80,12 +82,19 @@ export class SnapshotAudit {
     if (this.#hasReported || (!isSmall && commandCount < this.#nextAuditAt)) return;
     this.#nextAuditAt = 2 * commandCount;
     // No bytes are kept, so V8's format is not compared by value, which would stop working once the state is large.
-    const read = (all: Chunks): Promise<Image> =>
-      imageOf(applicationChunks(all), ownDigestOf(restored, version), 0);
+    const read = async (all: Chunks): Promise<Image> => {
+      const result = await imageOf(applicationChunks(all), ownDigestOf(restored, version), 0);
+      this.#onDigestFailure(result.digestFailure);
+      return result;
+    };
     const image = await read(chunks);
     const matches = async (other: Chunks): Promise<boolean> => isSame(await read(other), image);
-    for (const instance of replayed === undefined ? [restored] : [restored, replayed])
-      if (!(await matches(snapshotOf(instance, version)))) return this.#report('unstable-snapshot');
+    for (const instance of replayed === undefined ? [restored] : [restored, replayed]) {
+      if (await matches(snapshotOf(instance, version))) continue;
+      // If the digest has failed, different bytes are no defect of `snapshot`.
+      if (image.digestFailure === undefined) this.#report('unstable-snapshot');
+      return;
+    }
     this.#probe = { matches, start: () => snapshotOf(restored, version) };
   }
 

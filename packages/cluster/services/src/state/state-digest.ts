@@ -1,13 +1,13 @@
 import { crc32 } from 'node:zlib';
 import { throttleChunks } from '@synod/log';
 import type { ContentDigest } from '../protocol/entry.js';
-import { digestContent } from './equality.js';
+import { type ContentResult, digestContent } from './equality.js';
 import { mix } from './live-digest.js';
 import type { SessionStateMachine } from './machine.js';
 import type { SessionState } from './sessions.js';
 import { addSerializedValue } from './v8-digest.js';
 
-export interface StateDigests {
+export interface StateDigests extends Pick<ContentResult, 'digestFailure'> {
   /** Covers the version in force, the sessions and the application's state, but no results. */
   readonly state: number;
   /** The CRC-32 of the whole snapshot, which traces record and releases up to 1.0.0 compare. */
@@ -41,10 +41,10 @@ export async function digestState(machine: SessionStateMachine, isStore = false)
       if (!isStore) yield chunk;
     }
   }
-  const content = await digestContent(chunks(), own);
+  const { content, digestFailure } = await digestContent(chunks(), own);
   if (isStore) return { state, legacyState };
   const digest = content === undefined ? undefined : mix(sessions, content);
-  return { state, legacyState, content: { digest, isOwn: own !== undefined } };
+  return { state, legacyState, content: { digest, isOwn: own !== undefined }, digestFailure };
 }
 
 function digestWithoutResults({ sessions, ended, isLowDisk, isUpgraded, version }: SessionState): number {

@@ -10,6 +10,8 @@ import { createStateMachine, restoreMachine, type SessionStateMachine } from '..
 import { startInterval } from '../../state/result-digest.js';
 import { decodeSessions, splitSnapshot } from '../../state/snapshot.js';
 import { versionArgument } from '../../state/versions.js';
+import type { EventReporter } from '../event-reporter.js';
+import type { ReplicateOptions } from '../options.js';
 import type { Renewable } from './renewable.js';
 
 /** A replay yields to the event loop this often, so that health checks are answered. */
@@ -35,6 +37,10 @@ export async function readStored(
   return { sessionTable, image: await imageOf(rest, machine.ownDigest()) };
 }
 
+export interface RebuilderOptions extends Pick<EventReporter, 'onDigestFailure'> {
+  readonly options: Pick<ReplicateOptions, 'stopOnError'>;
+}
+
 /** Builds states from a recovery point, one at a time, in a machine that has no clients and reports no events. */
 export class Rebuilder {
   machine: SessionStateMachine;
@@ -46,24 +52,28 @@ export class Rebuilder {
   isShared = false;
   readonly #instance: Renewable;
   readonly #point: RecoveryPoint;
-  readonly #stopOnError: boolean | undefined;
+  readonly #context: RebuilderOptions;
   #isUsed = false;
   /** The index of the snapshot that the machine holds, until a replay changes it. */
   #restoredAt: number | undefined;
 
-  constructor(instance: Renewable, point: RecoveryPoint, stopOnError: boolean | undefined) {
+  constructor(instance: Renewable, point: RecoveryPoint, context: RebuilderOptions) {
     this.#instance = instance;
     this.#point = point;
-    this.#stopOnError = stopOnError;
+    this.#context = context;
     this.machine = this.#createMachine();
   }
 
   async stored(index: number): ReturnType<typeof readStored> {
-    return readStored(this.#point.read(index), this.#instance.application);
+    const stored = await readStored(this.#point.read(index), this.#instance.application);
+    this.#context.onDigestFailure(stored.image.digestFailure);
+    return stored;
   }
 
-  image(): Promise<Image | undefined> {
-    return imageOfState(this.machine);
+  async image(machine: SessionStateMachine = this.machine): Promise<Image | undefined> {
+    const image = await imageOfState(machine);
+    this.#context.onDigestFailure(image?.digestFailure);
+    return image;
   }
 
   /** Starts over from the snapshot at this index, or from the initial state if it is 0. */
@@ -71,7 +81,8 @@ export class Rebuilder {
     // A `snapshot` that threw before the program was set up gets another chance to show the initial state.
     if (index === this.#restoredAt && this.initial !== undefined) return;
     if (this.#isUsed) await this.#renew(index);
-    this.initial ??= await this.image();
+    // A correct digest may reject this state, for example if the first command creates the tables.
+    this.initial ??= await imageOfState(this.machine);
     if (index === 0) return;
     this.#isUsed = true;
     const chunks = this.#point.read(index);
@@ -151,7 +162,7 @@ export class Rebuilder {
 
   #createMachine(): SessionStateMachine {
     return createStateMachine(this.#instance.application, {
-      stopOnError: this.#stopOnError,
+      stopOnError: this.#context.options.stopOnError,
       onError: (_, error) => {
         this.hasThrown ||= error instanceof ReferenceError || error instanceof TypeError;
       },

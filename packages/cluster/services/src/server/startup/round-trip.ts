@@ -32,7 +32,7 @@ export async function recordRoundTrip(
       return { ...notes, isShared: true };
     const chunks = point.read(index);
     const image = await machine.restore(chunks, index).then(
-      () => imageOfState(machine),
+      () => rebuilder.image(machine),
       () => undefined,
     );
     await chunks.return();

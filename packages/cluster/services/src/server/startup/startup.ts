@@ -16,12 +16,12 @@ import type { ReplicateOptions } from '../options.js';
 import { acceptSnapshot, type Choice, chooseState, type Evidence, misreadError } from './choose-state.js';
 import { describeDoubt, inheritedDoubt, lastTrusted, withDoubt } from './doubt.js';
 import { type Doubt, type Finding, type Notes, notesOf, type StartFrom, withDeployment } from './notes.js';
-import { imageOfState, Rebuilder } from './rebuilder.js';
+import { Rebuilder, type RebuilderOptions } from './rebuilder.js';
 import { describeRecovery, recoverState } from './recover.js';
 import type { Renewable } from './renewable.js';
 import { recheckRoundTrip, recordRoundTrip } from './round-trip.js';
 
-export interface StartupOptions {
+export interface StartupOptions extends RebuilderOptions {
   readonly point: RecoveryPoint;
   readonly instance: Renewable;
   readonly state: SessionStateMachine;
@@ -62,7 +62,7 @@ export class Startup {
         'recovery-point-ended',
         `the state from before index ${index} can no longer be rebuilt`,
       );
-    this.#rebuilder = new Rebuilder(context.instance, context.point, context.options.stopOnError);
+    this.#rebuilder = new Rebuilder(context.instance, context.point, context);
     if (context.options.startFrom !== 'snapshot')
       context.point.onStop = () =>
         recordRoundTrip(context.point, context.instance.createCopy, this.#rebuilder);
@@ -124,7 +124,7 @@ export class Startup {
   async checkReceived(index: number): Promise<void> {
     const { point, state, options } = this.#context;
     state.index = undefined;
-    const restored = await imageOfState(state);
+    const restored = await this.#rebuilder.image(state);
     // A newer snapshot may have replaced this one, and is checked in its turn.
     const stored = (await this.#rebuilder.stored(index).catch(() => undefined))?.image;
     if (
