@@ -8,7 +8,7 @@ import { splitSettings } from './store/server/configured-settings.js';
 import { defaultSettings } from './store/settings.js';
 
 /** The first member of the new cluster, and how to connect to etcd. */
-export interface EtcdImportOptions extends RestoreOptions {
+export interface EtcdImportOptions extends Omit<RestoreOptions, 'startFrom'> {
   /** The quota of the new store (default 1 GiB). The import fails if the imported data exceeds it. */
   readonly quotaBytes?: number | undefined;
   /** The PEM files for the connection to etcd. Without `ca`, the default certificate authorities are trusted. */

@@ -1,5 +1,6 @@
 import { type Backup, openBackup, recoveryIndexGap } from '@synod/log';
-import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
+import { RuntimeError } from '@synod/runtime';
+import { formatValue, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { bootstrapAtomically, type InitialState } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
 import { ServiceError } from './protocol/errors.js';
@@ -18,9 +19,11 @@ export interface RestoreOptions {
   readonly address: string;
   /** The name of the cluster (default `log`). */
   readonly cluster?: string;
+  /** `snapshot` accepts the backup even if `restore` drops all its data. The result is then unconfirmed. */
+  readonly startFrom?: 'snapshot' | undefined;
 }
 
-const optionNames = namesOf<RestoreOptions>()('id data address cluster');
+const optionNames = namesOf<RestoreOptions>()('id data address cluster startFrom');
 
 /** The result of `restoreBackup`. */
 export interface RestoreResult {
@@ -52,15 +55,25 @@ export async function restoreBackup(
 ): Promise<RestoreResult> {
   const { id, data, address, cluster = 'log' } = options;
   rejectUnknownOptions(options, optionNames, 'restoreBackup');
+  const startFrom: unknown = options.startFrom;
+  if (startFrom !== undefined && startFrom !== 'snapshot')
+    throw new RuntimeError(
+      'bad-option',
+      `"startFrom" of restoreBackup must be "snapshot", because a backup has no log, got ${formatValue(startFrom)}.`,
+    );
   const target = { folder: data, node: id, cluster, address };
-  const loaded = await bootstrapAtomically(target, () => loadBackup(create, file));
+  const loaded = await bootstrapAtomically(target, () => loadBackup(create, file, options));
   const { from, sessions, isUnconfirmed } = loaded;
   const { identity, number: configuration } = loaded.configuration;
   return { from, identity, configuration, sessions, ...(isUnconfirmed && { isUnconfirmed }) };
 }
 
 /** Restores the state and compares it with the backup, before new numbers and closed sessions change it. */
-async function restoreAndCompare(create: () => StateMachine, backup: Backup): Promise<InitialState> {
+async function restoreAndCompare(
+  create: () => StateMachine,
+  backup: Backup,
+  { startFrom }: RestoreOptions,
+): Promise<InitialState> {
   const application = createApplication(create);
   const machine = createStateMachine(application);
   // Every release reads the snapshots of the key-value store alike.
@@ -77,10 +90,11 @@ async function restoreAndCompare(create: () => StateMachine, backup: Backup): Pr
   if (digestFailure !== undefined)
     process.emitWarning(digestFailure, { type: 'SynodWarning', code: 'digest-failed' });
   if (keepsState(stored, restored, initial)) return { machine, isUnconfirmed };
-  if (restored && isEmptied(stored, restored, initial))
+  if (startFrom !== 'snapshot' && restored && isEmptied(stored, restored, initial))
     throw new ServiceError(
       'snapshot-misread',
-      'this code has restored the backup, but its data is missing from the resulting state. Restore it with the code that wrote it, or correct "restore" and "snapshot".',
+      'this code has restored the backup, but its data is missing from the resulting state. Restore it with the code that wrote it, or correct "restore" and "snapshot". ' +
+        'If the data is dropped on purpose, pass the option startFrom: "snapshot".',
     );
   return { machine, isUnconfirmed: true };
 }
@@ -89,9 +103,10 @@ async function restoreAndCompare(create: () => StateMachine, backup: Backup): Pr
 async function loadBackup(
   create: () => StateMachine,
   file: string,
+  options: RestoreOptions,
 ): Promise<Pick<RestoreResult, 'from' | 'sessions'> & InitialState> {
   const backup = await openBackup(file);
-  const restored = await restoreAndCompare(create, backup).finally(() => backup.close());
+  const restored = await restoreAndCompare(create, backup, options).finally(() => backup.close());
   const { machine: state } = restored;
   const openSessions = [...state.sessions.keys()];
   // The old cluster may have issued session ids, revisions and fencing tokens after the backup. Skip past them before

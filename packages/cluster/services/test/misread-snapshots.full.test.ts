@@ -189,6 +189,30 @@ describe('a field that restore and digestSnapshot read alike', () => {
   );
 });
 
+describe('the backup of a drained queue', () => {
+  test('is refused with a remedy, which works', async () => {
+    const { file } = await (await filled(jobQueue(), [1, -1])).backUp();
+    await expect(restored(jobQueue(), file)).rejects.toMatchObject({
+      code: 'snapshot-misread',
+      message: expect.stringContaining('startFrom: "snapshot"'),
+    });
+    const result = await restored(jobQueue(), file, { startFrom: 'snapshot' });
+    expect(result).toEqual({ served: 0, isUnconfirmed: true });
+  });
+
+  test('needs that option, which leaves a faithful restore confirmed', async () => {
+    const { file } = await (await filled(jobQueue(), [1, 2])).backUp();
+    expect(await restored(jobQueue(), file, { startFrom: 'snapshot' })).toEqual({ served: 2 });
+  });
+
+  test.each(['log', 0, null])('has no log for startFrom: %s', async (startFrom) => {
+    const data = join(temporaryDir(), 'b1');
+    const options = { id: 'b1', data, address: '', startFrom: startFrom as never };
+    await expect(restoreBackup(jobQueue(), 'unread', options)).rejects.toMatchObject({ code: 'bad-option' });
+    expect(existsSync(data)).toBe(false);
+  });
+});
+
 describe('digestSnapshot', () => {
   const count = async (chunks: Chunks) => String(Number.parseInt(await text(chunks), 10));
 
