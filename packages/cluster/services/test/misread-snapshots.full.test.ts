@@ -309,3 +309,65 @@ describe('digestSnapshot', () => {
     expect(alarms()).toEqual([]);
   });
 });
+
+describe('a queue in a JSON object', async () => {
+  const page = readFileSync(new URL('../../../../docs/store/state-machine.md', import.meta.url), 'utf8');
+  const example = /```js\n([^`]*export async function digestBytes.*?)```/su.exec(page)?.[1] ?? '';
+  const { digestBytes } = await import(`data:text/javascript,${encodeURIComponent(example)}`);
+
+  function queue({ isSorted = false, isStrict = false }): Code {
+    return () => {
+      let waiting: Record<string, number> = {};
+      return {
+        apply: (id) => void (waiting[`job${id}`] = id),
+        query: () => Object.values(waiting),
+        snapshot: () => [JSON.stringify(waiting)],
+        async restore(chunks) {
+          const entries = Object.entries((await json(chunks)) as typeof waiting);
+          waiting = Object.fromEntries(isSorted ? entries.toSorted(([, a], [, b]) => a - b) : entries);
+        },
+        ...(isStrict && { digestSnapshot: digestBytes }),
+      };
+    };
+  }
+
+  /** Lets a3 restore a snapshot, and compares the states twice. */
+  async function compared(code: Code) {
+    const cluster = await filled(code, [2, 1], { snapshotOnStop: false }, three);
+    await cluster.compact('a3');
+    await cluster.deploy(code, ['a3']);
+    await cluster.member('a3').read();
+    for (let round = 0; round < 2; round += 1) await eventually(cluster.backUp);
+    return cluster;
+  }
+
+  test('stays equal in another order, which each member logs once', async () => {
+    const { logged, alarms, expectServing, status } = await compared(queue({ isSorted: true }));
+    await until(() => alarms().length >= 3);
+    await expectServing([1, 2], ['a3']);
+    expect(alarms()).toEqual(three.map(() => 'key-order-differs'));
+    expect(logged('key-order-differs').map(({ level }) => level)).toEqual(['info', 'warn', 'warn', 'warn']);
+    expect(status('a3').unconfirmed).toBeUndefined();
+  });
+
+  test('is unconfirmed and quarantined for that with a digest of the bytes', async () => {
+    const { logged, status } = await compared(queue({ isSorted: true, isStrict: true }));
+    await until(() => status().quarantined?.join() === 'a3');
+    expect(status('a3').unconfirmed).toBeDefined();
+    expect(logged('key-order-differs')).toEqual([]);
+  });
+
+  test.each([false, true])('logs nothing in the same order; with that digest: %s', async (isStrict) => {
+    const { logged, alarms } = await compared(queue({ isStrict }));
+    expect([...alarms(), ...logged('key-order-differs')]).toEqual([]);
+  });
+
+  test('leaves the order to its own digest', async () => {
+    const digestSnapshot = async (chunks: Chunks) =>
+      Object.keys((await json(chunks)) as object)
+        .toSorted()
+        .join();
+    const { logged, alarms } = await compared(() => ({ ...queue({ isSorted: true })(), digestSnapshot }));
+    expect([...alarms(), ...logged('key-order-differs')]).toEqual([]);
+  });
+});

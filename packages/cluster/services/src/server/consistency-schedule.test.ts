@@ -40,7 +40,7 @@ function idleMember(role: string) {
       async () => ({ type: 'passed' }),
       () => {},
     ),
-    reporter: { onDigestFailure() {} },
+    reporter: { onDigestFailure() {}, onKeyOrder() {} },
     options: { id: 'a1' },
     hasFixedWording: false,
   });

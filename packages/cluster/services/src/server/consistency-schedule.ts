@@ -15,7 +15,7 @@ export interface ConsistencyScheduleOptions {
   readonly log: Pick<ReplicatedLog, 'propose' | 'status' | 'barrier'>;
   readonly quarantine: Quarantine;
   readonly versions: VersionSupport;
-  readonly reporter: Pick<EventReporter, 'onDigestFailure'>;
+  readonly reporter: Pick<EventReporter, 'onDigestFailure' | 'onKeyOrder'>;
   readonly options: Pick<ReplicateOptions, 'id' | 'compareEvery' | 'rotatingTrace' | 'checkReplay'>;
   /** See `ConsistencyCheckOptions`. */
   readonly hasFixedWording: boolean;
@@ -71,6 +71,7 @@ export class ConsistencySchedule {
       propose: (entry) => void this.#propose(entry).catch(() => {}),
       stateDigests: () => this.#computeStateDigests(),
       onChange: () => quarantine.onChange(),
+      onKeyOrder: (index) => context.reporter.onKeyOrder('warn', `the members' states at index ${index}`),
     });
     this.#versions = new VersionSwitch(state, log, this.check, versions);
     void this.#findEndOfReplay();

@@ -16,6 +16,8 @@ export interface EventReporter extends Required<Observer> {
   readonly onDifferentResults: (divergence: Divergence) => void;
   /** Reports the first failure of `digestSnapshot`, which would recur in every comparison. */
   readonly onDigestFailure: DigestFailureListener;
+  /** Reports, once per level, that the named states differ only in the order of keys. */
+  readonly onKeyOrder: (level: 'info' | 'warn', states: string) => void;
   /** The last divergence that the determinism check has found within this member, if any. */
   localDivergence: Divergence | undefined;
   /** Whether the determinism check has found that a snapshot would not bring the state back. */
@@ -46,6 +48,10 @@ function adviceFor({ in: kind, isDisputed }: Divergence): string {
       : 'they differ from the majority, and are quarantined until their state agrees again or they are replaced';
   return `${consequence}. The cause is a change of the rules or the snapshot format without a new "machineVersion", faulty hardware, or a bug: ${cause}`;
 }
+
+const keyOrderAdvice =
+  'They count as equal. If that order matters, as in a queue, store it in an array, or add a "digestSnapshot" that ' +
+  'hashes the bytes. If it does not, sort the keys in "snapshot", or ignore this';
 
 /** Whether a deployment has brought code that must not run on this state. That is logged in any case. */
 function isWrongCode(error: unknown): error is ServiceError {
@@ -115,6 +121,8 @@ export function createEventReporter(
     onDigestFailure(detail) {
       if (detail !== undefined) reportOnce('error', 'digest-failed', detail);
     },
+    onKeyOrder: (level, states) =>
+      reportOnce(level, 'key-order-differs', `${states} differ in the order of keys. ${keyOrderAdvice}`),
     onFailure(error) {
       const detail = `this member has stopped: ${error instanceof Error ? error.message : String(error)}`;
       // A caller that passes a logger is expected to watch the member's `stopped` promise too. Without this report,

@@ -4,6 +4,7 @@ import {
   areEquivalent,
   comparableResults,
   comparableState,
+  differInKeyOrder,
   isComparable,
   maxCheckpoints,
   memberNumber,
@@ -41,6 +42,8 @@ export interface ConsistencyCheckOptions {
   readonly stateDigests: () => Promise<StateDigests>;
   /** Called after an entry that may have changed the record. */
   readonly onChange: () => void;
+  /** Called if two members' states at a checkpoint differ only in the order of keys. */
+  readonly onKeyOrder?: (checkpoint: number) => void;
   /** The number of recent entries whose digests are retained (default 65536). */
   readonly retainedDigests?: number;
 }
@@ -234,6 +237,8 @@ export class ConsistencyCheck {
     const states = this.#witnesses(index, 'state');
     const blamed = updateQuarantines(record, index, states);
     if (index <= this.freshAfter) return;
+    const isReordered = [...checkpoint.reports.values()].some((other) => differInKeyOrder(report, other));
+    if (isReordered) this.#options.onKeyOrder?.(index);
     // In earlier releases a quarantined member stops reporting, so this one has not heard of its quarantine.
     for (const replica of new Set(report.isLegacy ? [sender, ...blamed] : blamed)) this.#announce(replica);
     this.#echo(checkpoint);

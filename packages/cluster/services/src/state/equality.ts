@@ -26,6 +26,11 @@ export function isSame(a: Digests | undefined, b: Digests | undefined): boolean 
   return a.digest === b.digest || (a.content !== undefined && a.content === b.content);
 }
 
+/** Whether two states are the same despite different bytes. Without `digestSnapshot`, only their order of keys differs. */
+export function isSameByContentOnly(a: Digests, b: Digests | undefined): boolean {
+  return isSame(a, b) && a.digest !== b?.digest;
+}
+
 export type OwnDigest = (chunks: AsyncIterable<Uint8Array>) => unknown;
 
 export function ownDigestOf(application: StateMachine, version: number): OwnDigest | undefined {

@@ -8,7 +8,7 @@ import {
   type UnorderedDigests,
 } from '../protocol/entry.js';
 import { firstVersion } from './application.js';
-import { type Digests, isSame } from './equality.js';
+import { type Digests, isSame, isSameByContentOnly } from './equality.js';
 
 /** A member's digests at a checkpoint. Releases up to 1.0.0 report only the legacy ones. */
 export interface Report extends Omit<MemberReport, 'type'> {
@@ -98,9 +98,16 @@ function toleranceOf({ content }: Report): number {
   return content === undefined ? 0 : 1 + Number(content.isOwn);
 }
 
+function digestsOf({ state = 0, content }: Report): Digests {
+  return { digest: state, content: content?.digest };
+}
+
 function hasSameState(a: Report, b: Report): boolean {
-  const digests = ({ state = 0, content }: Report): Digests => ({ digest: state, content: content?.digest });
-  return isSame(digests(a), digests(b));
+  return isSame(digestsOf(a), digestsOf(b));
+}
+
+export function differInKeyOrder(a: Report, b: Report): boolean {
+  return a.content?.isOwn === false && isSameByContentOnly(digestsOf(a), digestsOf(b));
 }
 
 /**

@@ -60,6 +60,7 @@ export async function chooseState(evidence: Evidence): Promise<Choice> {
   const undone = isShared ? undefined : await undoDeclaredVersion(restored, evidence);
   if (undone !== undefined) return undone;
   const replayed = from === latest || isShared ? undefined : await rebuilder.tryReplay(from, latest);
+  for (const rebuilt of [restored, replayed]) rebuilder.logKeyOrder(stored, rebuilt);
   // New rules may change what equality ignores, such as the order of keys.
   const isSnapshotCloser = restored?.digest === stored.digest && replayed?.digest !== stored.digest;
   if (!isSnapshotCloser && isSame(replayed, stored) && restoresLikeWriter(restored, evidence)) {

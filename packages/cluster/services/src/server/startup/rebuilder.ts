@@ -4,7 +4,7 @@ import type { RecoveryPoint } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import { decodeCheckEntry } from '../../protocol/entry.js';
 import { firstVersion, type StateMachine } from '../../state/application.js';
-import { isSame } from '../../state/equality.js';
+import { isSame, isSameByContentOnly } from '../../state/equality.js';
 import { applicationChunks, type Image, imageOf } from '../../state/image.js';
 import { createStateMachine, restoreMachine, type SessionStateMachine } from '../../state/machine.js';
 import { startInterval } from '../../state/result-digest.js';
@@ -37,7 +37,7 @@ export async function readStored(
   return { sessionTable, image: await imageOf(rest, machine.ownDigest()) };
 }
 
-export interface RebuilderOptions extends Pick<EventReporter, 'onDigestFailure'> {
+export interface RebuilderOptions extends Pick<EventReporter, 'onDigestFailure' | 'onKeyOrder'> {
   readonly options: Pick<ReplicateOptions, 'stopOnError'>;
 }
 
@@ -74,6 +74,12 @@ export class Rebuilder {
     const image = await imageOfState(machine);
     this.#context.onDigestFailure(image?.digestFailure);
     return image;
+  }
+
+  /** This is no warning, because a parser may well reorder keys, and no members are known to differ yet. */
+  logKeyOrder(stored: Image, rebuilt: Image | undefined): void {
+    if (this.machine.ownDigest() === undefined && isSameByContentOnly(stored, rebuilt))
+      this.#context.onKeyOrder('info', 'a snapshot and the state that this member has rebuilt');
   }
 
   /** Starts over from the snapshot at this index, or from the initial state if it is 0. */
