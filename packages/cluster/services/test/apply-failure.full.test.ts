@@ -1,8 +1,9 @@
+import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork } from '@synod/log';
-import { connectStore, replicate } from '@synod/services';
+import { backUp, connectStore, replicate, restoreBackup, store } from '@synod/services';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { listApplication } from './applications.js';
-import { servedMembers } from './etcd/served-members.js';
+import { eventually, servedMembers } from './etcd/served-members.js';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -71,6 +72,39 @@ test("a native client's command survives the failure of its member, and is appli
   await written;
   expect((await client.get('receipt'))?.version).toBe(1);
 });
+
+test.each(['more memory', 'a backup'])(
+  'a member that stops at the same entry again recovers with %s',
+  async (remedy) => {
+    const { dir, start, members, initialMembers } = await servedMembers('a1');
+    const [a1] = initialMembers;
+    const address = members['a1'] ?? '';
+    const put = (key: string, value: string) =>
+      a1.call('Put', { key: Buffer.from(key), value: Buffer.from(value) });
+    const file = join(dir, 'nightly.backup');
+    await put('from', '100');
+    await backUp([address], file);
+    failAllocation(() => {});
+    await expect(put('receipt', receipt)).rejects.toThrow('14: ');
+    const failure = await a1.stopped.catch((error: Error) => error.message);
+    failAllocation(() => {});
+    await expect(start('a1').then(({ stopped }) => stopped)).rejects.toThrow(String(failure));
+
+    const isRestored = remedy === 'a backup';
+    const data = join(dir, isRestored ? 'restored' : 'a1');
+    if (isRestored) {
+      failAllocation(() => {});
+      await restoreBackup(store, file, { id: 'a1', cluster: 'test', data, address });
+    }
+    const recovered = await start('a1', { data });
+    const [{ kvs }] = await eventually(() =>
+      recovered.call('Range', { key: Buffer.from('a'), range_end: Buffer.from('z') }),
+    );
+    expect(kvs.map(({ value }: { value: Buffer }) => String(value))).toEqual(
+      isRestored ? ['100'] : ['100', receipt],
+    );
+  },
+);
 
 test('with stopOnError, the outcome is unknown, and the command is replayed once the bug is fixed', async () => {
   const data = memoryLogDisk();

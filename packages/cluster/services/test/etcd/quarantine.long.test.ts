@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { forceNewCluster } from '@synod/log';
 import { frameHeaderLength, frameInPlace } from '@synod/roles';
@@ -212,13 +212,55 @@ test('if the wrong state was copied before anyone noticed, nobody is blamed and 
   await expect(member('a1').call('Snapshot')).rejects.toThrow('no clear majority');
   expect(store.backedUp()).toEqual(['amount=100']);
 
-  // The operator decides.
+  // The operator examines each state, and decides.
+  const examined = [];
+  for (const id of ids) {
+    const file = join(store.dir, `${id}.backup`);
+    await backUp(Object.values(store.members), file, { unverifiedFrom: id });
+    const [{ hash }] = await member(id).call('HashKV');
+    await eventually(() => store.moveLeader(id));
+    const client = await connectStore(Object.values(store.members));
+    const read = await client.get('balance').finally(() => client.close());
+    examined.push({
+      hash,
+      read: String(read?.value),
+      backedUp: readFileSync(file, 'latin1').match(/amount=\d+/g),
+    });
+  }
+  expect(examined).toMatchObject(
+    [900, 100, 900].map((n) => ({ read: `amount=${n}`, backedUp: [`amount=${n}`] })),
+  );
+  expect(examined.map(({ hash }) => hash === examined[0]?.hash)).toEqual([true, false, true]);
   for (const id of ['a1', 'a3']) {
     await eventually(() => store.moveLeader('a2'));
     await eventually(() => member('a2').changeMembers({ type: 'remove', id }));
+    await member(id)
+      .stop()
+      .catch(() => {});
     store.running.delete(id);
   }
   expect(await eventually(() => store.balance('a2'))).toBe('amount=100');
+  for (const id of ['a1', 'a3']) {
+    rmSync(join(store.dir, id), { recursive: true });
+    const started = store.restart(id);
+    await eventually(() => store.moveLeader('a2'));
+    await eventually(() => member('a2').changeMembers({ type: 'add', id, address: store.members[id] ?? '' }));
+    await started;
+  }
+  await eventually(store.backUp);
+  for (const id of ids) expect(await eventually(() => store.balance(id))).toBe('amount=100');
+});
+
+test('a member that was down decides a dispute', async () => {
+  const store = await storeWithFault();
+  const { member, dir } = store;
+  await store.stop('a3');
+  await expect(store.backUp()).rejects.toMatchObject({ code: 'no-backup' });
+  await until(() => member('a2').status().different?.isDisputed);
+  cpSync(join(dir, 'a3'), join(dir, 'a3.copy'), { recursive: true });
+  await store.restart('a3');
+  for (const id of ids) await until(() => member(id).status().quarantined?.join() === 'a1');
+  for (const id of ['a2', 'a3']) expect(await eventually(() => store.balance(id))).toBe('amount=100');
 });
 
 test('a cluster can be forced from a quarantined member, if it holds the last copy', async () => {
