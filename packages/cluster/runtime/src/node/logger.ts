@@ -90,6 +90,9 @@ const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => stri
   malformed: (id, { node, detail }) => `${id} received a malformed message from ${node}: ${detail}`,
   'certificates-read': (id, { file }) => `${id} reloaded its certificate from ${file}`,
   'certificates-kept': (id, { detail }) => `${id} failed to reload its certificates: ${detail}`,
+  'connections-closed': (id, { count }) =>
+    `${id} closed ${count} of its connections, whose certificates are no longer trusted`,
+  'root-ca-missing': (id, { detail }) => `the connections of ${id} may fail: ${detail}`,
   'no-certificates': (id) => `${id} has no certificates to reload`,
   'instance-failed': (id, { instance, detail }) => `${id} failed in instance ${instance}: ${detail}`,
   'trace-repaired': (id, { events }) =>

@@ -1,9 +1,9 @@
 import { connect, type Socket } from 'node:net';
-import { type ConnectionOptions, connect as connectSecurely } from 'node:tls';
+import { connect as connectSecurely, type TLSSocket } from 'node:tls';
 import type { Address } from '../address.js';
 import type { Limits } from '../limits.js';
 import type { Counters } from '../statistics.js';
-import { tlsFailure } from '../tls/credentials.js';
+import { type TlsConnectOptions, tlsFailure } from '../tls/credentials.js';
 import type { ClientHello, NodeHello } from '../wire/frame.js';
 import { type Connection, createConnection, type ReceivedFrame } from './connection.js';
 
@@ -37,7 +37,7 @@ export function dial(
   hello: NodeHello | ClientHello,
   limits: Limits,
   counters: Counters,
-  tls: ConnectionOptions | undefined,
+  tls: TlsConnectOptions | undefined,
   onResult: (result: DialResult) => void,
 ): DialAttempt {
   let isSettled = false;
@@ -65,6 +65,8 @@ export function dial(
     else fail(problem.code, problem.detail);
   });
   socket.once(tls === undefined ? 'connect' : 'secureConnect', () => {
+    tls?.connections.add(socket as TLSSocket);
+    if (socket.destroyed) return fail('certificate', 'it is no longer trusted');
     clearTimeout(timer);
     connection = createConnection(socket, limits, counters);
     const connected = connection;

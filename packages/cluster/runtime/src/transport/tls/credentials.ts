@@ -17,10 +17,11 @@ import { readAtMost } from '../../config/json-file.js';
 import { RuntimeError } from '../../error.js';
 import type { Address } from '../address.js';
 import type { Log, LogLine } from '../logging.js';
+import { chainsToAuthority, isRoot, TrustedConnections } from './trust.js';
 
 /**
  * The PEM files with which a member or client authenticates. They are reloaded when they change: new connections use
- * the new files, and open ones are unaffected.
+ * the new files, and open ones are closed if the certificate at their other end is no longer trusted.
  */
 export interface TlsFiles {
   /** The trusted CA certificates, which are the same on all machines. */
@@ -49,13 +50,20 @@ export function tlsFilesFor(id: string, { ca, cert, key }: TlsFiles): TlsFiles {
 export interface Credentials {
   readonly options: SecureContextOptions;
   readonly context: SecureContext;
+  readonly authorities: readonly X509Certificate[];
+  /** Set if the CA file lacks the root of the owner's own certificate. */
+  readonly warning: string | undefined;
 }
 
 /**
  * Returns the current credentials. If the files have become invalid, that is logged once, and the last valid
  * credentials are returned.
  */
-export type CurrentCredentials = () => Credentials;
+export interface CurrentCredentials {
+  (): Credentials;
+  /** Every connection that uses these credentials must be added after its handshake. */
+  readonly connections: TrustedConnections;
+}
 
 const maxFileBytes = 1_048_576;
 
@@ -71,10 +79,7 @@ export interface CertificateOwner {
  *
  * @throws RuntimeError `certificate` if they are invalid
  */
-export function credentials(
-  files: TlsFiles,
-  { member, log = () => undefined }: CertificateOwner = {},
-): CurrentCredentials {
+export function credentials(files: TlsFiles, owner: CertificateOwner = {}): CurrentCredentials {
   rejectUnknownOptions(files, fileNames, '"tls"');
   const missing = (['ca', 'cert', 'key'] as const).find((name) => (files[name] as unknown) === undefined);
   if (missing !== undefined) {
@@ -83,14 +88,15 @@ export function credentials(
       'members and clients each need a CA certificate, a certificate and a private key.';
     throw new RuntimeError('certificate', message);
   }
+  const { member, log = () => undefined } = owner;
   let loadedVersion = fileVersionOf(files);
   let reportedVersion: string | undefined;
-  const shared = loadShared(files, member);
+  const shared = loadShared(files, owner);
   const reload = (): LogLine => {
     loadedVersion = fileVersionOf(files);
     try {
       for (const file of [files.ca, files.cert]) rejectTruncated(file);
-      shared.lastValid = readCredentials(files, member);
+      adopt(shared, readCredentials(files, member));
       return { level: 'info', event: 'certificates-read', fields: { file: files.cert } };
     } catch (error) {
       const { message, cause } = error as Error;
@@ -108,6 +114,7 @@ export function credentials(
     reportedVersion = version;
     return shared.lastValid;
   };
+  current.connections = shared.connections;
   if (member === undefined) return current;
   for (const other of memberCredentials) if (other.deref() === undefined) memberCredentials.delete(other);
   memberCredentials.add(new WeakRef(Object.assign(current, { reload })));
@@ -118,7 +125,9 @@ export function credentials(
 
 interface SharedCredentials {
   readonly member: string | undefined;
+  readonly connections: TrustedConnections;
   lastValid: Credentials;
+  log?: Log | undefined;
 }
 
 const sharedCredentials = new WeakMap<TlsFiles, SharedCredentials>();
@@ -127,13 +136,27 @@ const sharedCredentials = new WeakMap<TlsFiles, SharedCredentials>();
  * The endpoints of a member share their last valid credentials. An idle endpoint would otherwise miss a renewal, and
  * keep an older certificate than the others if the files then became invalid.
  */
-function loadShared(files: TlsFiles, member: string | undefined): SharedCredentials {
-  const loaded = { member, lastValid: readCredentials(files, member) };
-  if (member === undefined) return loaded;
+function loadShared(files: TlsFiles, { member, log }: CertificateOwner): SharedCredentials {
+  const loaded = readCredentials(files, member);
   const existing = sharedCredentials.get(files);
-  if (existing?.member === member) return Object.assign(existing, loaded);
-  sharedCredentials.set(files, loaded);
-  return loaded;
+  const isShared = member !== undefined && existing?.member === member;
+  const shared: SharedCredentials = isShared
+    ? existing
+    : { member, connections: new TrustedConnections(), lastValid: loaded };
+  if (member !== undefined) sharedCredentials.set(files, shared);
+  shared.log = log ?? shared.log;
+  adopt(shared, loaded);
+  return shared;
+}
+
+/** Uses these credentials from now on, for open connections too. */
+function adopt(shared: SharedCredentials, loaded: Credentials): void {
+  const { authorities, warning } = loaded;
+  shared.lastValid = loaded;
+  if (warning !== undefined)
+    shared.log?.({ level: 'warn', event: 'root-ca-missing', fields: { detail: warning } });
+  const count = shared.connections.trustOnly(authorities);
+  if (count > 0) shared.log?.({ level: 'warn', event: 'connections-closed', fields: { count } });
 }
 
 /** Held weakly, because the owners are not told when a member stops. */
@@ -162,6 +185,8 @@ export function clientCredentials(files: TlsFiles): CurrentCredentials {
   return current;
 }
 
+export type TlsConnectOptions = ConnectionOptions & Pick<CurrentCredentials, 'connections'>;
+
 /**
  * TLS options for connecting to a node.
  *
@@ -171,8 +196,9 @@ export function tlsConnectOptions(
   current: CurrentCredentials,
   address: Address,
   member?: string,
-): ConnectionOptions {
+): TlsConnectOptions {
   return {
+    connections: current.connections,
     secureContext: current().context,
     rejectUnauthorized: true,
     // A proxy may route by SNI.
@@ -208,31 +234,24 @@ function readCredentials(files: TlsFiles, member: string | undefined): Credentia
   if (Date.parse(leaf.validFrom) > Date.now()) reject(`it is not valid until ${leaf.validFrom}`);
   const problem = member === undefined ? undefined : checkMemberCertificate(leaf, member);
   if (problem !== undefined) reject(problem);
+  // Peers would otherwise reject the certificate, with no local explanation.
   if (!chainsToAuthority(leaf, intermediates, authorities))
     reject(`it is not signed by any certificate authority in ${files.ca}`);
+  const roots = authorities.filter(isRoot);
+  const missingRoot =
+    `${files.ca} lacks the self-signed root CA of ${files.cert}, and an intermediate CA alone is not trusted. ` +
+    'Append the root certificate, and any intermediate ones below it, to that file ("ca").';
+  if (roots.length === 0) throw new RuntimeError('certificate', missingRoot);
+  // Another root is enough if it has signed the certificates at the other ends, so that is only a warning.
+  const hasOwnRoot = chainsToAuthority(leaf, [...intermediates, ...authorities], roots);
+  const warning = hasOwnRoot ? undefined : missingRoot;
   const options: SecureContextOptions = {
     ca: authorities.map(String),
     cert: [leaf, ...intermediates].map(String).join(''),
     key: key.export({ type: 'pkcs8', format: 'pem' }),
     minVersion: 'TLSv1.3',
   };
-  return { options, context: createSecureContext(options) };
-}
-
-/** Whether the chain leads to a trusted CA. Peers would otherwise reject the certificate, with no local explanation. */
-function chainsToAuthority(
-  certificate: X509Certificate,
-  intermediates: readonly X509Certificate[],
-  authorities: readonly X509Certificate[],
-): boolean {
-  const isIssuedBy = (issuer: X509Certificate): boolean =>
-    certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
-  return (
-    authorities.some(isIssuedBy) ||
-    intermediates.some(
-      (next, i) => isIssuedBy(next) && chainsToAuthority(next, intermediates.toSpliced(i, 1), authorities),
-    )
-  );
+  return { options, context: createSecureContext(options), authorities, warning };
 }
 
 function readCertificates(file: string): readonly X509Certificate[] {

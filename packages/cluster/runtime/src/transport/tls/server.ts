@@ -31,7 +31,10 @@ export function tlsServer(
     rejectUnauthorized: false,
     handshakeTimeout: timeoutMs,
   });
-  server.on('secureConnection', accept);
+  server.on('secureConnection', (socket) => {
+    current.connections.add(socket);
+    if (!socket.destroyed) accept(socket);
+  });
   server.on('tlsClientError', ({ message }, socket) => {
     // Node leaves the socket open when a handshake times out.
     socket.destroy();

@@ -170,7 +170,13 @@ function parseEndpoint(endpoint: string, hasCertificates: boolean): string {
 function readCertificates({ ca, cert, key }: Partial<TlsFiles>): SecureContextOptions {
   if ((cert === undefined) !== (key === undefined))
     throw new Error('a client certificate and its key must be given together.');
-  return { ca: readIfGiven(ca), cert: readIfGiven(cert), key: readIfGiven(key) };
+  // Like etcdctl, trust an intermediate CA without its root.
+  return {
+    ca: readIfGiven(ca),
+    cert: readIfGiven(cert),
+    key: readIfGiven(key),
+    allowPartialTrustChain: true,
+  };
 }
 
 function readIfGiven(file: string | undefined): Buffer | undefined {
