@@ -21,7 +21,9 @@ const times = <T>(length: number, make: (i: number) => T) => Array.from({ length
 function member(quota: number, maxHeapBytes = Infinity) {
   const application = store() as StateMachine;
   const machine = createStateMachine(application, { stopOnError: true });
+  const logged: Uint8Array[] = [];
   const apply = (entry: Uint8Array): Outcome => {
+    logged.push(entry);
     const index = (machine.index ?? 0) + 1;
     machine.apply(index, entry);
     return machine.outcomeOf(index, entry);
@@ -51,6 +53,7 @@ function member(quota: number, maxHeapBytes = Infinity) {
     run,
     connect,
     hooks,
+    logged,
     size: () => machine.query({ type: 'status' }) as StoreSize,
   };
 }
@@ -184,4 +187,24 @@ test('puts are refused before the slabs or the key set of a lease can overflow',
     'no-space',
     'ok',
   ]);
+});
+
+test('an oversized command is refused without reaching the log, and the session continues', async () => {
+  const { run, send, next, logged } = member(1e9);
+  const limit = 1.5 * 1024 ** 2;
+  const oversized = [
+    [put('k', limit), 'too-large'],
+    [{ type: 'delete', key: Buffer.alloc(limit + 1) }, 'too-large'],
+    [{ type: 'txn', compare: [], success: [put('a', limit / 2), put('b', limit / 2)] }, 'too-large'],
+    [{ type: 'txn', compare: [], success: times(200, (i) => put(`${i}`, 10_000)) }, 'too-many-operations'],
+  ] as const;
+  const codes = await Promise.all([...oversized.map(([command]) => run(command)), run(put('k'))]);
+  expect(codes).toEqual([...oversized.map(([, code]) => code), 'ok']);
+  const retried = next(put('k', limit));
+  expect([codeOf(await send(retried)), codeOf(await send(retried))]).toEqual(['too-large', 'too-large']);
+  expect(Math.max(...logged.map(({ length }) => length))).toBeLessThan(100);
+
+  expect(await run(put('k', limit - 1))).toBe('ok');
+  const raise = { type: 'note', name: 'setting maxRequestBytes', text: String(2 * limit) };
+  expect(await Promise.all([run(raise), run(put('k', limit))])).toEqual(['ok', 'ok']);
 });

@@ -1,4 +1,5 @@
 // Counts leases, sessions and cached results against the store's quota, by refusing a request before it is proposed.
+// It refuses an oversized request in the same way, so that the request takes no space in any member's log.
 // The log then holds only entries that every version applies alike, so members of different versions stay identical,
 // a member can be downgraded, and a store that is already over its quota replays in full.
 
@@ -7,7 +8,7 @@ import type { NodeLog } from '@synod/runtime';
 import { createRateLimitedLog } from '@synod/runtime/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry, encodeEntry } from '../protocol/entry.js';
-import { sessionsFullError } from '../protocol/errors.js';
+import { type CommandRejectedError, sessionsFullError } from '../protocol/errors.js';
 import { type Outcome, toRejection } from '../protocol/results.js';
 import {
   cachedResultBytes,
@@ -41,7 +42,9 @@ const recovery = { sessionsPerConnection: 4, manySessions: 1024, maxTtlMs: 60_00
 const maxGrowthPerByte = 11;
 const usualMaxResultBytes = 8 * mebibyte;
 
-const refusal: Outcome = { type: 'answered', answer: encodeData(toRejection(sessionsFullError())) };
+function refusal(error: CommandRejectedError = sessionsFullError()): Outcome {
+  return { type: 'answered', answer: encodeData(toRejection(error)) };
+}
 
 interface Request {
   readonly bytes: Uint8Array;
@@ -126,7 +129,9 @@ class Admission {
 
   /** An upper bound on a request's demand, if even that fits. Far from all limits, this saves parsing each command twice. */
   #upperBound(request: Request): Demand | undefined {
-    if (this.#undecided.size > 0 || this.#policy.usage().isNearCapacity) return undefined;
+    const { isNearCapacity, maxRequestBytes } = this.#policy.usage();
+    if (this.#undecided.size > 0 || isNearCapacity || request.bytes.length > maxRequestBytes)
+      return undefined;
     const dataBytes = maxGrowthPerByte * request.bytes.length;
     const bound = {
       dataBytes,
@@ -153,6 +158,7 @@ class Admission {
     const { machine } = this.#service;
     const reserved = this.#reserved;
     const { quota, dataBytes, detachedLeases } = this.#policy.usage();
+    if (demand.oversize !== undefined) return 'the request is too large';
     if (demand.exceedsCapacity) return 'the store, or one lease, holds the maximum number of values';
     const heapBytes = sessionHeapBytes(machine, detachedLeases) + reserved.sessionBytes + demand.sessionBytes;
     if (demand.sessionBytes > 0 && heapBytes > this.#maxHeapBytes)
@@ -203,7 +209,8 @@ class Admission {
     const shortage = this.#shortage(request, demand);
     if (shortage === undefined) return this.#propose(request, demand);
     const message = `the store is full: ${shortage}`;
-    this.#log('quota', { level: 'warn', event: 'store-full', fields: {}, message });
+    if (demand.oversize === undefined)
+      this.#log('quota', { level: 'warn', event: 'store-full', fields: {}, message });
     if (entry.type === 'open') return this.#openForRecovery(request, entry.ttl, connection ?? this);
     // The session's later commands wait for this sequence number, so a placeholder takes it.
     const placeholder = encodeEntry({ ...entry, command: this.#policy.placeholder.command });
@@ -218,7 +225,7 @@ class Admission {
       if (session.id !== undefined && !sessions.has(session.id)) opened.delete(session);
     const hasManySessions = sessions.size - this.#policy.usage().detachedLeases >= recovery.manySessions;
     if (opened.size >= recovery.sessionsPerConnection || (hasManySessions && ttl > recovery.maxTtlMs))
-      return refusal;
+      return refusal();
     const session: { id?: number } = {};
     opened.add(session);
     const outcome = await this.#service.send(bytes);
@@ -246,12 +253,19 @@ class Admission {
   }
 
   /** Replaces the placeholder's result. A retry gets it too, if any member has refused an earlier attempt. */
-  #explain({ entry }: Request, outcome: Outcome): Outcome {
+  #explain(request: Request, outcome: Outcome): Outcome {
+    const { entry } = request;
     const { result } = this.#policy.placeholder;
     if (outcome.type !== 'answered' || outcome.answer.length !== result.length || entry.type !== 'run')
       return outcome;
     if (Buffer.compare(outcome.answer, result) !== 0) return outcome;
-    return typeOf(entry.command) === typeOf(this.#policy.placeholder.command) ? outcome : refusal;
+    if (typeOf(entry.command) === typeOf(this.#policy.placeholder.command)) return outcome;
+    try {
+      return refusal(this.#demand(request).oversize);
+    } catch {
+      // Planning ran out of memory, so the request was parsed, and is not oversized.
+      return refusal();
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 // What leases, sessions and cached results count against a quota. No command result depends on these figures: a member
 // uses them to refuse a request before it proposes it (server/admission.ts), so they may differ between versions.
 
+import type { CommandRejectedError } from '../protocol/errors.js';
 import type { Session, SessionState } from './sessions.js';
 
 /** The property under which an application with a quota has its `QuotaPolicy`. Only the key-value store has one. */
@@ -27,6 +28,8 @@ export interface Usage {
   /** The application's own data. It enforces the quota on these bytes itself. */
   readonly dataBytes: number;
   readonly detachedLeases: number;
+  /** A command of at most this encoded size is not too large. */
+  readonly maxRequestBytes: number;
   /** Whether a data structure is so large that `Demand.exceedsCapacity` may be true. */
   readonly isNearCapacity: boolean;
 }
@@ -39,6 +42,8 @@ export interface Demand {
   readonly resultBytes: number;
   /** Whether it could overflow a data structure, whatever the quota. */
   readonly exceedsCapacity: boolean;
+  /** The application's rejection, if the command itself is too large. */
+  readonly oversize?: CommandRejectedError;
 }
 
 export const noDemand: Demand = { dataBytes: 0, sessionBytes: 0, resultBytes: 0, exceedsCapacity: false };

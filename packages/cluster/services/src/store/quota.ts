@@ -1,5 +1,5 @@
 import { encodeData } from '../protocol/data.js';
-import { CommandRejectedError } from '../protocol/errors.js';
+import { CommandRejectedError, RequestTooLargeError } from '../protocol/errors.js';
 import { toRejection } from '../protocol/results.js';
 import { type Demand, noDemand, overheadBytes, type QuotaPolicy, type Usage } from '../state/quota.js';
 import { historyBytes } from './history.js';
@@ -7,6 +7,7 @@ import { parseCommand } from './parse-command.js';
 import { badRequest } from './parse-fields.js';
 import { createResultBudget } from './range.js';
 import { planOperation, type Step } from './run-operation.js';
+import { defaultSettings } from './settings.js';
 import { isNearSlabLimit } from './slabs.js';
 import type { State } from './state.js';
 
@@ -25,9 +26,10 @@ export function createQuotaPolicy(currentState: () => State): QuotaPolicy {
       try {
         return demandOf(currentState(), command);
       } catch (error) {
-        // The store rejects the command itself, for a more specific reason.
-        if (error instanceof CommandRejectedError) return noDemand;
-        throw error;
+        if (!(error instanceof CommandRejectedError)) throw error;
+        const isOversized = error instanceof RequestTooLargeError || error.code === 'too-many-operations';
+        // Otherwise the store rejects the command itself, for a more specific reason.
+        return isOversized ? { ...noDemand, oversize: error } : noDemand;
       }
     },
     placeholder,
@@ -44,6 +46,7 @@ function usageOf(state: State): Usage {
     quota: state.quota,
     dataBytes: state.bytes + (countsHistory(state) ? historyBytes(state.history) : 0),
     detachedLeases: state.detachedLeases.size,
+    maxRequestBytes: state.settings.maxRequestBytes ?? defaultSettings.maxRequestBytes,
     isNearCapacity: state.live.size >= maxKeysPerLease || isNearSlabLimit(state.slabs),
   };
 }
