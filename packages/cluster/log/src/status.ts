@@ -34,7 +34,8 @@ export interface MemberStatus {
   readonly short?: true;
   /**
    * The highest WAL record version that all members are known to support: 2 enables membership changes, 3 service
-   * upgrades, 4 the key-value store's settings, and 5 quarantine and the quota on leases and sessions.
+   * upgrades, 4 the key-value store's settings, 5 quarantine and the quota on leases and sessions, and 6 a compaction
+   * that frees the previous values of its own revision.
    */
   readonly ledger?: number;
   /**

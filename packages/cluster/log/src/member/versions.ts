@@ -6,8 +6,9 @@ import type { PeerMessage, Versions } from './wire.js';
  * membership changes and leadership transfer. Record version 3 adds service commands that earlier releases reject.
  * Record version 4 adds history management and configurable limits to the key-value store.
  * Record version 5 adds the quarantine of a diverged member, and counts leases and sessions against the store's quota.
+ * Record version 6 lets the store drop the previous values of its compaction revision.
  */
-const ownVersions: Versions = { wire: 2, ledger: 5 };
+const ownVersions: Versions = { wire: 2, ledger: 6 };
 
 /** Periodically exchanges supported versions and disk status with the peers. */
 export interface VersionTracker {

@@ -4,6 +4,7 @@ import type { AnyRange, ComparisonV2, OperationV2, ResultV2, TransactionV2 } fro
 import { withRevisionFilters } from '../store/pagination.js';
 import { parseCommand, parseRange, type Range, type Transaction } from '../store/parse-command.js';
 import { checkReadable } from '../store/range.js';
+import { defaultSettings } from '../store/settings.js';
 import { checkAlarms, checkSpace, raiseNoSpace } from './alarms.js';
 import { type EtcdMember, toEtcdKeyValue } from './member.js';
 import { addReads, readsOf, withoutReads } from './ranges/deferred-reads.js';
@@ -75,7 +76,10 @@ export function kvHandlers(
       if (revision < 0) throw etcdError('compacted');
       // If nothing has been compacted yet, compacting to revision 0 is a no-op: there is no earlier history.
       if (revision === 0 && member.size().compacted === 0) return { header: member.header() };
-      return { header: member.header((await member.execute({ type: 'compact', revision }, call)).revision) };
+      const result = await member.execute({ type: 'compact', revision }, call);
+      // The barrier waits until the previous values of this revision are dropped, so that a defragmentation omits them.
+      await member.readBarrier(call);
+      return { header: member.header(result.revision) };
     },
   };
 }
@@ -139,6 +143,11 @@ export async function write<Type extends Write['type']>(
   call?: Call,
 ): Promise<ResultOf<Type>> {
   const growth = maxGrowthBytes(command);
+  // An oversized put must not raise NOSPACE. The limit may just have been raised through another member.
+  if (growth > (member.state().settings.maxRequestBytes ?? defaultSettings.maxRequestBytes)) {
+    await member.readBarrier(call);
+    parseCommand(command, member.state().settings);
+  }
   if (growth === 0) checkAlarms(member);
   else await checkSpace(member, growth);
   try {

@@ -54,8 +54,12 @@ export type CommandV2 =
   /**
    * If `mode` is set, `history` is not a fixed limit: `managed` marks a command issued by automatic history retention,
    * and `auto` re-enables automatic retention. Earlier versions ignore `mode`; it affects neither results nor snapshots.
+   * They also ignore `dropPrevious`, which sets `History.dropsPrevious`, so all members must support that first.
    */
-  | (Extract<StoreCommand, { type: 'quota' }> & { readonly mode?: 'managed' | 'auto' | undefined })
+  | (Extract<StoreCommand, { type: 'quota' }> & {
+      readonly mode?: 'managed' | 'auto' | undefined;
+      readonly dropPrevious?: boolean | undefined;
+    })
   /**
    * Grants a detached lease: as in etcd, it is not tied to a client session. It ends with `revoke`, or after `ttl`
    * milliseconds without `renew`. Its id is a nonzero signed 64-bit integer in decimal.

@@ -1,5 +1,5 @@
 import type { RetentionReply } from './commands-v2.js';
-import { historyBytes, revisionWithin } from './history.js';
+import { bytesUpTo, historyBytes, revisionWithin } from './history.js';
 import { defaultSettings } from './settings.js';
 import type { State } from './state.js';
 
@@ -29,6 +29,23 @@ export function effectiveHistoryLimit(state: State): number {
   return historyQuota === noHistoryLimit
     ? Math.max(defaultSettings.historyBytes, quota - bytes)
     : historyQuota;
+}
+
+/** More than the previous values of an ordinary write. */
+const significantBytes = 4 * 1024 ** 2;
+
+/**
+ * Whether the store should set `dropsPrevious`. That rules out a downgrade, so it waits until the compaction revision
+ * holds much space, or space that the next request may need.
+ */
+export function shouldDropPrevious(state: State, sessionBytes: number): boolean {
+  const { history, compacted, settings } = state;
+  const heldBytes = bytesUpTo(history, compacted) - history.compactedBytes;
+  if (heldBytes === 0) return false;
+  const countsHistory = settings.autoCompaction === false || fixedHistoryLimit(state) !== undefined;
+  const usedBytes = state.bytes + sessionBytes + (countsHistory ? historyBytes(history) : heldBytes);
+  const marginBytes = Math.max(significantBytes, settings.maxRequestBytes ?? 0);
+  return heldBytes > significantBytes || usedBytes + marginBytes > state.quota;
 }
 
 /** @param keepBytes how much history to keep: `oldest` in the reply is the compaction revision that leaves this much */

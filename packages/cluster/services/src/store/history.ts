@@ -18,6 +18,13 @@ export class History {
   /** The cumulative size of all changes ever added, and of those that have been compacted. */
   totalBytes = 0;
   compactedBytes = 0;
+  /**
+   * Whether the changes of the compaction revision are free of charge, and have no previous items, as in etcd. Releases
+   * up to 1.4.0 keep and charge them, so a command turns this on, for good. The next compaction frees their memory.
+   */
+  dropsPrevious = false;
+  /** The first change whose previous item is part of the state. */
+  previousFrom = 0;
   /** Reads in progress on this member. Changes from their position on are not freed, even if they are compacted. */
   readonly pins: Set<{ readonly change: number }> = new Set();
 }
@@ -168,8 +175,9 @@ function firstWhere(
 
 export function compactHistory(history: History, revision: number): void {
   const start = firstChangeFrom(history, revision);
-  if (start === history.start) return;
-  history.compactedBytes = readColumn(history, start - 1, 'cumulativeBytes');
+  const previousFrom = history.dropsPrevious ? firstChangeFrom(history, revision + 1) : start;
+  history.compactedBytes = history.totalBytes - bytesFrom(history, previousFrom);
+  history.previousFrom = previousFrom;
   history.start = start;
 }
 

@@ -61,6 +61,7 @@ const step = fc.oneof(
   fc.record({ type: fc.constant('delete'), key, rangeEnd: fc.constantFrom('', 'z').map(bytes) }),
   fc.record({ type: fc.constant('compact'), revision: small }),
   fc.record({ type: fc.constant('quota'), history: small.map((n) => 200 * n) }),
+  fc.record({ type: fc.constant('quota'), dropPrevious: fc.constant(true) }),
   fc.record({ type: fc.constant('grant'), id, ttl: fc.constant(5000) }),
   fc.record({ type: fc.constant('revoke'), id }),
   fc.record({ type: fc.constant('note'), name, text: fc.option(name, { nil: undefined }) }),
@@ -76,7 +77,7 @@ test('a correct restore never changes the digest', async () => {
     }
     expect(digestOf(await restored(store))).toBe(digestOf(store));
   });
-  await fc.assert(property, { seed: 1, numRuns: 150 });
+  await fc.assert(property, { seed: 1, numRuns: 400 });
 });
 
 test('the digest covers every key of a large store, and ignores the commands that run between its steps', async () => {

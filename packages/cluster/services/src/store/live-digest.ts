@@ -84,7 +84,7 @@ function* digestItems(
     }
   for (let change = history.start; change < history.end; change += 1) {
     digest = mixWord(digest, revisionOf(history, change));
-    addOlder(itemBefore(history, change));
+    addOlder(change < history.previousFrom ? 0 : itemBefore(history, change));
     const ref = changedItem(history, change);
     if (ref !== 0) add(ref);
     if (isStepDone()) yield;

@@ -129,6 +129,7 @@ function parseRequest(command: Fields, isLegacy: boolean, maxTxnOps: number): Re
         bytes: optional('bytes', parseUnsigned),
         history: optional('history', parseUnsigned),
         mode,
+        dropPrevious: command['dropPrevious'] === true,
       };
     }
     case 'grant': {

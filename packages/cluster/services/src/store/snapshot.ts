@@ -18,7 +18,7 @@ import {
 import { snapshotItems } from './key-index.js';
 import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
 import { pinBuffers } from './slabs.js';
-import { addDetachedLease, changeItem, deleteInterval, loadItem, State } from './state.js';
+import { addDetachedLease, changeItem, compact, deleteInterval, loadItem, State } from './state.js';
 
 /**
  * The snapshot format of the store: blocks, each preceded by its 4-byte length. The first block is this header, encoded
@@ -42,8 +42,9 @@ interface SnapshotHeader {
 
 /**
  * Format 1.1 has the same layout as format 1. It stops earlier versions from opening a store with settings that they would ignore.
+ * So does format 1.2, which means that `History.dropsPrevious` is set.
  */
-const formats = { first: 1, withSettings: 1.1 };
+const formats = { first: 1, withSettings: 1.1, withoutPrevious: 1.2 };
 
 /** The first byte of an item. */
 const kinds = { key: 0, put: 1, delete: 2 } as const;
@@ -73,8 +74,9 @@ export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
  */
 export function takeSnapshot(state: State): SnapshotChunks {
   const { revision, compacted, quota, historyQuota, detachedLeases, notes } = state;
+  const olderFormat = hasVersionGatedSettings(state.settings) ? formats.withSettings : formats.first;
   const header: SnapshotHeader = {
-    format: hasVersionGatedSettings(state.settings) ? formats.withSettings : formats.first,
+    format: state.history.dropsPrevious ? formats.withoutPrevious : olderFormat,
     revision,
     compacted,
     quota,
@@ -137,24 +139,30 @@ function* writeAll({ compacted, live, history, buffers }: StateView, to: Block):
   };
   const writeIfBeforeCompaction = (ref: number): number =>
     ref !== 0 && numericField(buffers, ref, 'mod') < compacted ? write(kinds.key, ref) : skipCost;
-  const writeChange = (i: number): number => {
-    const ref = changedItem(history, i);
-    if (ref !== 0) return write(kinds.put, ref);
-    const deletion = deletionOf(keyOf(buffers, itemBefore(history, i)), revisionOf(history, i));
+  const writeDeletedKey = (kind: Kind, i: number, mod: number): number => {
+    const deletion = deletionOf(keyOf(buffers, itemBefore(history, i)), mod);
     const length = storedLength(deletion);
     ensureCapacity(to, length);
-    writeStored(to.bytes, to.end, kinds.delete, deletion);
+    writeStored(to.bytes, to.end, kind, deletion);
     to.end += length;
     return length;
   };
-  const { start, end } = history;
+  const writeChange = (i: number): number => {
+    const ref = changedItem(history, i);
+    return ref === 0 ? writeDeletedKey(kinds.delete, i, revisionOf(history, i)) : write(kinds.put, ref);
+  };
+  // A restore records a deletion only if the key exists, so the key is stored without its value.
+  const writeKeyIfDeleted = (i: number): number =>
+    changedItem(history, i) === 0 ? writeDeletedKey(kinds.key, i, 0) : skipCost;
+  const { start, previousFrom, end } = history;
   const lists: readonly ItemSequence[] = [
     ...live.map((refs) => ({
       from: 0,
       to: refs.length,
       write: (i: number) => writeIfBeforeCompaction(refs[i] ?? 0),
     })),
-    { from: start, to: end, write: (i) => writeIfBeforeCompaction(itemBefore(history, i)) },
+    { from: start, to: previousFrom, write: writeKeyIfDeleted },
+    { from: previousFrom, to: end, write: (i) => writeIfBeforeCompaction(itemBefore(history, i)) },
     { from: start, to: end, write: writeChange },
   ];
   // Yielding after each item would allocate about as much garbage as the size of the items themselves.
@@ -216,11 +224,11 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
   const next = async (): Promise<Buffer> => read((await read(4)).readUInt32BE());
   const header = decodeData(await next()) as SnapshotHeader;
   const { format, revision, compacted, quota, historyQuota, grants = [], notes } = header;
-  if (format !== formats.first && format !== formats.withSettings)
+  if (!Object.values(formats).includes(format))
     throw new ServiceError(
       'unknown-format',
       `the store on disk has format version ${format}, ` +
-        `but only versions ${formats.first} and ${formats.withSettings} are supported. ` +
+        `but only versions ${formats.first} to ${formats.withoutPrevious} are supported. ` +
         'Use the version of Synod that wrote it.',
     );
   const state = Object.assign(new State(), {
@@ -243,6 +251,8 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     readItems(state, block, onChange);
     await yieldIfDue();
   }
+  state.history.dropsPrevious = format === formats.withoutPrevious;
+  compact(state, compacted);
   if (revision > last) state.restoredAt = revision;
   return state;
 }

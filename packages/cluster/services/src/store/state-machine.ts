@@ -57,7 +57,8 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
     registry.subscribe(guarded.state, query, send, end);
   const machine: ReturnType<typeof storeV2> & WithQuota = {
     apply(command, context) {
-      const { settings } = guarded.state;
+      const { settings, history } = guarded.state;
+      const { dropsPrevious } = history;
       const { isOld: isLegacy = false } = context;
       const result = guarded.change((state) => {
         const request = parseCommand(command, settings, isLegacy);
@@ -66,6 +67,7 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
       const { settings: changed } = guarded.state;
       if (changed !== settings && hasVersionGatedSettings(changed) && !hasVersionGatedSettings(settings))
         onFormatChange?.();
+      if (history.dropsPrevious !== dropsPrevious) onFormatChange?.();
       return result;
     },
     allowedWhenDiskFull,
@@ -221,6 +223,10 @@ function runCommand(
       state.historyQuota = request.history ?? state.historyQuota;
       if (request.history !== undefined && request.mode !== 'managed')
         state.requestedHistory = request.mode ?? request.history;
+      if (request.dropPrevious === true) {
+        state.history.dropsPrevious = true;
+        compact(state, state.compacted);
+      }
       return { type: 'quota', revision: state.revision };
     case 'grant': {
       const { id, ttl } = request;

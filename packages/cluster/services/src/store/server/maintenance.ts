@@ -5,7 +5,10 @@ import type { Service } from '../../server/service.js';
 import { skipWhileRunning } from '../../util/async.js';
 import type { StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
+import { shouldDropPrevious } from '../history-limit.js';
 import { gatedSettings, hasVersionGatedSettings, settingNames } from '../settings.js';
+import type { State } from '../state.js';
+import { stateQuery } from '../state-machine.js';
 import {
   appliedConfigNoteName,
   editedSettings,
@@ -22,10 +25,14 @@ const idleIntervalMs = 1000;
 /** How long requests wait for the settings to be applied once there is a leader. Members announce their versions every second. */
 const maxStartupDelayMs = 2500;
 
+/** The log format version (`status.ledger`) that introduced `History.dropsPrevious`. */
+const dropPreviousVersion = 6;
+
 /**
  * Applies a member's settings to the replicated state, and compacts the revision history.
  *
- * @returns the service for clients, whose first requests wait until the settings are applied
+ * @returns the service for clients, whose requests wait until the settings are applied, and until a compaction has
+ * freed all its space
  */
 export function maintainStore(
   service: Service,
@@ -42,15 +49,14 @@ export function maintainStore(
     maintenance.stop();
   };
   stopped.then(stop, stop);
-  const afterStartup =
+  const whenReady =
     <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
     (...args: Args): Promise<Result> =>
-      maintenance.startup?.then(() => call(...args)) ?? call(...args);
-  if (maintenance.startup === undefined) return service;
+      maintenance.blocker()?.then(() => call(...args)) ?? call(...args);
   return {
     ...service,
-    send: afterStartup(service.send),
-    readBarrier: afterStartup(service.readBarrier),
+    send: whenReady(service.send),
+    readBarrier: whenReady(service.readBarrier),
     unconfirmedReadPosition: () =>
       maintenance.startup === undefined ? service.unconfirmedReadPosition() : undefined,
   };
@@ -69,6 +75,9 @@ class Maintenance {
   /** When the member first had an up-to-date state. */
   #upToDateSince: number | undefined;
   #hasWarned = false;
+  /** Pending while the command that sets `dropsPrevious` runs. */
+  #dropping: Promise<void> | undefined;
+  #checkedCompaction = 0;
   #lastStep: { readonly index: number; readonly time: number } | undefined;
 
   constructor(service: Service, configured: StoreSettings, log: NodeLog) {
@@ -91,6 +100,30 @@ class Maintenance {
     this.#finishStartup();
   }
 
+  /** What a request must wait for, if anything. A write that follows a compaction must not find the store still full. */
+  blocker(): Promise<void> | undefined {
+    const { machine } = this.#service;
+    if (this.startup !== undefined || machine.index === undefined || machine.failed.aborted)
+      return this.startup;
+    const { compacted } = machine.query(stateQuery) as State;
+    if (compacted !== this.#checkedCompaction) this.#dropPreviousIfDue();
+    return this.#dropping;
+  }
+
+  #dropPreviousIfDue(): void {
+    const { machine, status, quarantine } = this.#service;
+    const state = machine.query(stateQuery) as State;
+    this.#checkedCompaction = state.compacted;
+    const { sessionBytes = 0 } = machine.query({ type: 'status' }) as StoreSize;
+    if (this.#dropping !== undefined || !shouldDropPrevious(state, sessionBytes)) return;
+    const { leader, ledger: formatVersion = 1 } = status();
+    if (leader === undefined || formatVersion < dropPreviousVersion || quarantine.isActive) return;
+    // After a failure, the next step retries.
+    this.#dropping = this.#run([{ type: 'quota', dropPrevious: true }])
+      .catch(() => {})
+      .finally(() => (this.#dropping = undefined));
+  }
+
   async step(): Promise<void> {
     const [{ index }, time, last] = [this.#service.machine, performance.now(), this.#lastStep];
     const isIdle =
@@ -102,6 +135,7 @@ class Maintenance {
     const status = this.#service.status();
     if (status.leader === undefined) return;
     this.#lastStep = { index, time };
+    this.#dropPreviousIfDue();
     if (!this.#isConfigured) await this.#configure(status);
     const view = this.#view(status);
     this.#retention.observe(view.retention(), performance.now());

@@ -144,9 +144,9 @@ function* nextReply(
   from: number,
   cache: ReplyCache,
 ): Generator<string, NextReply> {
-  const { interval, prevKv, inProcess = false } = watcher;
+  const { interval, prevKvFrom, inProcess = false } = watcher;
   // The revision is part of the key, because positions change their meaning when a snapshot replaces the state.
-  const cacheKey = JSON.stringify([from, revisionOf(history, from), interval, prevKv, inProcess]);
+  const cacheKey = JSON.stringify([from, revisionOf(history, from), interval, prevKvFrom, inProcess]);
   if (cache.latest?.cacheKey === cacheKey) return cache.latest;
   const changes: Change[] = [];
   let revision = 0;
@@ -160,7 +160,7 @@ function* nextReply(
     if ((end - from) % changesPerStep === changesPerStep - 1) yield '';
   }
   const build = inProcess ? buildReply : encodeReply;
-  const reply = revision === 0 ? undefined : yield* build(buffers, { revision, prevKv, changes });
+  const reply = revision === 0 ? undefined : yield* build(buffers, { revision, prevKvFrom, changes });
   cache.latest = { cacheKey, reply, end };
   return cache.latest;
 }
@@ -183,18 +183,18 @@ export function exceedsSyncLimit(history: History, start: number, watchers = 1):
 /** The changes of one revision. They must not be modified while the reply is being built. */
 interface RevisionChanges {
   readonly revision: number;
-  readonly prevKv: boolean;
+  readonly prevKvFrom: number;
   readonly changes: readonly Change[];
 }
 
 /** Builds a reply incrementally. */
 function* buildReply(
   buffers: SlabBuffers,
-  { revision, prevKv, changes }: RevisionChanges,
+  { revision, prevKvFrom, changes }: RevisionChanges,
 ): Generator<string, WatchReply> {
   const events: StoreEvent[] = [];
   for (const change of changes)
-    if (events.push(toEvent(buffers, { prevKv }, revision, change)) % changesPerStep === 0) yield '';
+    if (events.push(toEvent(buffers, { prevKvFrom }, revision, change)) % changesPerStep === 0) yield '';
   return { revision, events };
 }
 
@@ -219,12 +219,12 @@ const stepBytes = 262_144;
  */
 function* encodeReply(
   buffers: SlabBuffers,
-  { revision, prevKv, changes }: RevisionChanges,
+  { revision, prevKvFrom, changes }: RevisionChanges,
 ): Generator<string, WatchReply> {
   const parts: Uint8Array[] = [];
   let bytes = 0;
   const eventsFrom = (from: number, to?: number): WatchReply['events'] =>
-    changes.slice(from, to).map((change) => toEvent(buffers, { prevKv }, revision, change));
+    changes.slice(from, to).map((change) => toEvent(buffers, { prevKvFrom }, revision, change));
   for (let index = 0; index < changes.length && bytes <= maxResultBytes; ) {
     const from = index;
     for (

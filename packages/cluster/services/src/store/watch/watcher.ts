@@ -12,7 +12,8 @@ export interface Watcher {
   readonly interval: KeyInterval;
   /** The first revision to deliver. */
   from: number;
-  readonly prevKv: boolean;
+  /** The first revision whose events include previous values; Infinity if none were requested. */
+  readonly prevKvFrom: number;
   /** Whether the watcher runs in this process, and receives replies as objects rather than encoded bytes. */
   readonly inProcess?: boolean;
   /** @returns false if nothing more can be sent */
@@ -67,7 +68,7 @@ export function sendTo({ send }: Watcher, reply: WatchReplyV2): boolean {
 /** Converts a change to the event that watchers receive. */
 export function toEvent(
   buffers: SlabBuffers,
-  { prevKv }: Pick<Watcher, 'prevKv'>,
+  { prevKvFrom }: Pick<Watcher, 'prevKvFrom'>,
   revision: number,
   [item, previous]: Change,
 ): StoreEvent {
@@ -75,7 +76,9 @@ export function toEvent(
     item === 0
       ? { type: 'delete', kv: deletionOf(fromBinaryString(keyOf(buffers, previous)), revision) }
       : { type: 'put', kv: readKeyValue(buffers, item) };
-  return prevKv && previous !== 0 ? { ...event, prevKv: readKeyValue(buffers, previous) } : event;
+  return revision >= prevKvFrom && previous !== 0
+    ? { ...event, prevKv: readKeyValue(buffers, previous) }
+    : event;
 }
 
 function deletionOf(key: Bytes, modRevision: number): KeyValue {
