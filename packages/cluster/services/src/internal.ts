@@ -5,3 +5,4 @@
  */
 
 export { confirmMemberState } from './client/confirm-state.js';
+export { unavailableReason } from './protocol/status.js';

@@ -70,7 +70,14 @@ describe('a store of three servers', async () => {
   const cluster = await createServers(suiteScope());
 
   it('tolerates the loss of any one server over TLS, and keeps all acknowledged writes', async () => {
-    expect(await Promise.all(ids.map((id) => cluster.start(id)))).toEqual(
+    const first = await cluster.start('a1');
+    const [status, readiness] = await cluster.get('a1', '/ready');
+    expect([status, readiness]).toEqual([
+      503,
+      'a1 is not ready: it is waiting for the initial handshake with a2, a3.\n',
+    ]);
+    expect(first).toMatch(/; \/ready answers 503 for now, because it is waiting for .* with a2, a3$/);
+    expect([first, ...(await Promise.all(ids.slice(1).map((id) => cluster.start(id))))]).toEqual(
       ids.map((id) => expect.stringContaining(`${id} of shop is ready at ${cluster.addresses[id]}; http://`)),
     );
     const { addresses, options } = clientConfiguration(readServerConfiguration(cluster.config));

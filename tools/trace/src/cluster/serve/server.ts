@@ -30,8 +30,9 @@ function serve(
   // Other commands exit when standard output fails. A member prints only a notice there, so it keeps running.
   process.stdout.removeAllListeners('error').on('error', () => {});
   return withUserErrors<0>(async () => {
-    const [services, { pinoLog, textLog }] = await Promise.all([
+    const [services, { unavailableReason }, { pinoLog, textLog }] = await Promise.all([
       import('@synod/services'),
+      import('@synod/services/internal'),
       import('@synod/runtime'),
     ]);
     const configuration = await readMemberConfig(config, id);
@@ -47,8 +48,10 @@ function serve(
     const member = await untilStarted(starting, withParent === true);
     const address = members[configuration.id];
     const etcdNote = member.etcd === undefined ? '' : `; etcd API at ${member.etcd}`;
+    const reason = unavailableReason(member.status());
+    const waitNote = reason === undefined ? '' : `; /ready answers 503 for now, because ${reason}`;
     console.log(
-      `${configuration.id} of ${cluster} is ready at ${address}${etcdNote}; http://${http} serves /health, /ready and /metrics`,
+      `${configuration.id} of ${cluster} is ready at ${address}${etcdNote}; http://${http} serves /health, /ready and /metrics${waitNote}`,
     );
     try {
       await untilStopped(member, withParent === true);
