@@ -206,7 +206,7 @@ function createLogApi(
       });
     });
   let stopping: Promise<void> | undefined;
-  return {
+  const log: ReplicatedLog = {
     propose: (command) => submit({ command }),
     barrier: () => submit(),
     entries(options) {
@@ -230,4 +230,13 @@ function createLogApi(
     },
     stopped: shutdown.stopped,
   };
+  reclaimers.set(log, () => applyStream.startSnapshot().then(() => replicatedLog.reclaimed()));
+  return log;
+}
+
+const reclaimers = new WeakMap<ReplicatedLog, () => Promise<void>>();
+
+/** Takes a snapshot, and resolves when the files that it replaces are gone. It may never settle if the log stops. */
+export async function reclaimSpace(log: ReplicatedLog): Promise<void> {
+  await reclaimers.get(log)?.();
 }

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
-import { type RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
+import { type RecoveryPoint, reclaimSpace, recoveryPointOption } from '@synod/log/internal';
 import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
@@ -108,6 +108,8 @@ export interface OpenedMember<Command, Result, Query, Reply> {
   readonly member: ServiceMember<Command, Result, Query, Reply>;
   readonly service: Service;
   readonly log: Pick<ReplicatedLog, 'transferLeadership'>;
+  /** Takes a snapshot, and resolves when the files that it replaces are gone and the status shows that. */
+  readonly reclaimSpace: () => Promise<void>;
 }
 
 /**
@@ -185,7 +187,12 @@ export async function openMember<Command, Result, Query, Reply>(
   if (state.index === undefined) await started.promise;
   if (startup?.snapshotBytes) healthServer?.log.snapshot(startup.snapshotBytes);
   const parts = { service, log, applyLoop, lifecycle, clients, events, point };
-  return { member: createMemberApi(parts, options), service, log };
+  return {
+    member: createMemberApi(parts, options),
+    service,
+    log,
+    reclaimSpace: () => reclaimSpace(log).then(monitor.measureSpace),
+  };
 }
 
 function createLeaderListener(

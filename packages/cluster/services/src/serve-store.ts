@@ -116,7 +116,7 @@ async function startStore(
   server.serve({
     service: opened.service,
     transferLeadership: (to) => opened.log.transferLeadership(to),
-    takeSnapshot: () => opened.member.takeSnapshot(),
+    reclaimSpace: opened.reclaimSpace,
   });
   const stopped = member.stopped.finally(() => server.close());
   stopped.catch(() => {});

@@ -46,7 +46,7 @@ it('serves health, readiness and metrics', async () => {
     status: () => status,
     readBarrier: () => readBarrier(),
     watches: createWatchLimit(),
-    quarantine: { isActive: false, isDisputed: false, onActive: noop },
+    quarantine: { isActive: false, isDisputed: false, onActive: noop, onEnded: noop },
     verifyState: async () => undefined,
     ballotPosition: () => undefined,
     unconfirmedReadPosition: () => undefined,

@@ -41,7 +41,7 @@ export function memoryService(create: () => unknown): MemoryService {
   const service: Service = {
     machine: state,
     watches: createWatchLimit(),
-    quarantine: { isActive: false, isDisputed: false, onActive() {} },
+    quarantine: { isActive: false, isDisputed: false, onActive() {}, onEnded() {} },
     verifyState: async () => undefined,
     async send(bytes) {
       const entry = decodeEntry(bytes) as Entry;

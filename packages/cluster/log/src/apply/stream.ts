@@ -50,6 +50,7 @@ export class ApplyStream {
   #bytesSinceSnapshot = 0;
   /** The callers of `applied`, keyed by index because there may be thousands. */
   readonly #waiters = new Map<number, Waiter[]>();
+  readonly #snapshotWaiters: (() => void)[] = [];
   /** Set when there will be no more entries. */
   #termination: Termination | undefined;
 
@@ -106,6 +107,12 @@ export class ApplyStream {
   takeSnapshot(): void {
     this.#bytesSinceSnapshot = Infinity;
     this.#queue.wake();
+  }
+
+  /** Like `takeSnapshot`, and resolves when that snapshot has started, or is not needed. */
+  startSnapshot(): Promise<void> {
+    this.takeSnapshot();
+    return new Promise((resolve) => this.#snapshotWaiters.push(resolve));
   }
 
   /** Starts a snapshot that was requested during another, which would otherwise wait for the next command. */
@@ -196,7 +203,7 @@ export class ApplyStream {
     }
     this.#appliedSlot = { slot: stored.slot, index: stored.index };
     this.#appliedIndex = stored.index;
-    this.#bytesSinceSnapshot = 0;
+    this.#onSnapshot();
     this.#notifyAll();
   }
 
@@ -238,7 +245,12 @@ export class ApplyStream {
     // An application with its own durable state may be ahead of the stream.
     if (this.#appliedIndex > this.#appliedSlot.index) return;
     if ((await this.#source?.onSlotApplied(this.#appliedSlot, this.#bytesSinceSnapshot)) === true)
-      this.#bytesSinceSnapshot = 0;
+      this.#onSnapshot();
+  }
+
+  #onSnapshot(): void {
+    this.#bytesSinceSnapshot = 0;
+    for (const resolve of this.#snapshotWaiters.splice(0)) resolve();
   }
 }
 

@@ -29,6 +29,8 @@ export interface ReconfigurableLog {
    * then waits until all writes are durable, including the snapshot of `snapshotOnStop`.
    */
   idle(): Promise<void>;
+  /** See `Member.reclaimed`. */
+  reclaimed(): Promise<void>;
   stop(failure?: { readonly error: unknown }): Promise<void>;
 }
 
@@ -89,6 +91,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       await member.takeFinalSnapshot();
       await member.idle();
     },
+    reclaimed: () => state.current.member.reclaimed(),
     async stop(failure) {
       clearInterval(timer);
       state.isStopped = true;

@@ -1,6 +1,7 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { BallotPosition, MemberStatus } from '../status.js';
+import { purged } from '../storage/purge.js';
 import { timingOf } from '../timing.js';
 import { type Components, createComponents, hasState, resume } from './components.js';
 import { FinalSnapshot } from './final-snapshot.js';
@@ -40,6 +41,8 @@ export interface Member {
   readonly ballotPosition: BallotPosition | undefined;
   /** Resolves when all work in progress is finished and durable. */
   idle(): Promise<void>;
+  /** Resolves when the snapshot in progress has ended, and the files that it replaces are gone. */
+  reclaimed(): Promise<void>;
   /** Withdraws from the protocol and takes a snapshot, if `snapshotOnStop` asks for one. Only `stop` may follow. */
   takeFinalSnapshot(): Promise<void>;
   /**
@@ -138,6 +141,12 @@ export function startMember(context: MemberOptions): Member {
       return finalSnapshot.isDetached ? undefined : ballotPositionOf(context, components);
     },
     idle: () => host.flush(),
+    async reclaimed() {
+      await components.snapshots.idle();
+      // The old segments become obsolete when the checkpoint is durable.
+      await host.flush();
+      await purged();
+    },
     takeFinalSnapshot: () => finalSnapshot.take(),
     async stop(failure) {
       clearInterval(ticker);

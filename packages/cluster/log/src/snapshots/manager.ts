@@ -184,6 +184,11 @@ export class SnapshotManager {
     this.#backpressure?.recordLogGrowth(bytes);
   }
 
+  /** Resolves when the snapshot in progress, if any, has ended. */
+  async idle(): Promise<void> {
+    await this.#inProgress;
+  }
+
   /** Abandons the snapshots that are being written. */
   async stop(): Promise<void> {
     this.#isStopped = true;

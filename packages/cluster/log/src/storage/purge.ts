@@ -63,6 +63,14 @@ async function truncateGradually(disk: LogDisk, path: string, isUrgent: () => bo
   }
 }
 
+/** The pending removals of all logs. A process usually runs one member, and `LogStore` has no way to ask for its own. */
+const removals = new Set<Promise<void>>();
+
+/** Resolves when the removals that have been requested so far are done. */
+export async function purged(): Promise<void> {
+  await Promise.all(removals);
+}
+
 /**
  * Removes obsolete files in the background. A failed removal is retried on the next call; a failing disk is detected by
  * the next write.
@@ -85,7 +93,9 @@ export function createPurger(logDir: LogDirectory): {
   return {
     remove(select) {
       const deadline = performance.now() + maxPurgeMs;
-      void queue.run(() => run(select, deadline));
+      const removal = queue.run(() => run(select, deadline));
+      removals.add(removal);
+      void removal.then(() => removals.delete(removal));
     },
     close() {
       isClosing = true;

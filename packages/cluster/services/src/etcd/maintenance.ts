@@ -37,13 +37,13 @@ type MaintenanceHandlers = Pick<
 export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
   // Cache the last hash: tools that compare members request the same revision from each, sometimes twice.
   let lastHash: Outgoing<'HashResponse'> | undefined;
-  const servingStatus = (): 'SERVING' | 'NOT_SERVING' =>
-    member.context.service.quarantine.isActive ? 'NOT_SERVING' : 'SERVING';
   return {
     Status: async () => statusResponse(member),
     async Defragment() {
-      // Deleted data stays on disk until the next snapshot.
-      member.context.takeSnapshot();
+      const { service, reclaimSpace } = member.context;
+      // The snapshot should include a compaction through another member. As in etcd, it needs no quorum, though.
+      if (member.status.leader !== undefined) await service.readBarrier().catch(() => {});
+      await reclaimSpace();
       return {};
     },
     Hash: async (_, call) => ({ header: member.header(), hash: (await computeHash(member, 0, call)).hash }),
@@ -63,12 +63,32 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     AuthStatus: async () => ({ header: member.header(), authRevision: 1 }),
     // After this error, clients that were given a password continue without it.
     Authenticate: () => Promise.reject(etcdError('auth-disabled')),
+    ...healthHandlers(member),
+  };
+}
+
+/** The gRPC health service. As in etcd, it knows only the service "", which stands for the whole member. */
+function healthHandlers(member: EtcdMember): Pick<Handlers, 'Check' | 'WatchHealth'> {
+  const { quarantine } = member.context.service;
+  const status = (): 'SERVING' | 'NOT_SERVING' => (quarantine.isActive ? 'NOT_SERVING' : 'SERVING');
+  const watches = new Set<Parameters<Handlers['WatchHealth']>[0]>();
+  const sendChange = (): void => {
+    for (const call of watches) call.send({ status: status() });
+  };
+  quarantine.onActive(sendChange);
+  quarantine.onEnded(sendChange);
+  return {
     async Check({ service }) {
       if (service !== '') throw new EtcdError('notFound', 'unknown service');
-      return { status: servingStatus() };
+      return { status: status() };
     },
     WatchHealth: (call) => ({
-      onRequest: ({ service }) => call.send({ status: service === '' ? servingStatus() : 'SERVICE_UNKNOWN' }),
+      onRequest({ service }) {
+        if (service !== '') return void call.send({ status: 'SERVICE_UNKNOWN' });
+        watches.add(call);
+        call.onEnd(() => watches.delete(call));
+        call.send({ status: status() });
+      },
     }),
   };
 }

@@ -22,7 +22,8 @@ import type { Outgoing } from './wire/schema.js';
 export interface MemberContext {
   readonly service: Service;
   readonly transferLeadership: ReplicatedLog['transferLeadership'];
-  readonly takeSnapshot: () => void;
+  /** Takes a snapshot, and resolves when the files that it replaces are gone. */
+  readonly reclaimSpace: () => Promise<void>;
   readonly log: NodeLog;
   readonly budget: RangeBudget;
   readonly peerOptions: { readonly cluster: string; readonly tls?: TlsFiles };

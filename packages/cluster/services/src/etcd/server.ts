@@ -45,7 +45,7 @@ export interface EtcdServer {
   /** Call this while the member is waiting to join the cluster, in case it was added as a learner. */
   serveAsLearner(): void;
   /** Starts serving client requests, once the member has started. */
-  serve(context: Pick<MemberContext, 'service' | 'transferLeadership' | 'takeSnapshot'>): void;
+  serve(context: Pick<MemberContext, 'service' | 'transferLeadership' | 'reclaimSpace'>): void;
   /** Sends GOAWAY so that clients fail over, and waits briefly for running requests to finish. */
   close(): Promise<void>;
 }

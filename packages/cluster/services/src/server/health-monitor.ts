@@ -19,6 +19,8 @@ export interface HealthMonitor {
   /** Wraps the replicated log's metrics, so that the monitor sees sync durations too. */
   readonly wrapMetrics: (metrics: LogMetrics | undefined) => LogMetrics;
   readonly onLeaderChange: () => void;
+  /** Updates `space` now. */
+  readonly measureSpace: () => Promise<void>;
   /** Starts the periodic checks, which run until the replicated log stops. */
   start(log: MonitoredLog): void;
 }
@@ -39,7 +41,11 @@ export function monitorHealth(options: HealthMonitorOptions): HealthMonitor {
   const { program, data } = options;
   const state: HealthState = { lag: undefined, space: undefined, warnings: new Set() };
   const disk = createSlowDiskDetector();
+  const measureSpace = async (): Promise<void> => {
+    state.space = typeof data === 'string' ? await readDiskSpace(data) : undefined;
+  };
   return {
+    measureSpace,
     health() {
       const { leaderChangedAt, lag, space, warnings } = state;
       return {
@@ -63,9 +69,7 @@ export function monitorHealth(options: HealthMonitorOptions): HealthMonitor {
       state.leaderChangedAt = Date.now();
     },
     start(member) {
-      const checkSpace = skipWhileRunning(async () => {
-        state.space = typeof data === 'string' ? await readDiskSpace(data) : undefined;
-      });
+      const checkSpace = skipWhileRunning(measureSpace);
       const checkLag = skipWhileRunning(createLagCheck(options, state, member));
       const check = (): void => {
         reportChange(options, state, 'disk-slow', disk.check());

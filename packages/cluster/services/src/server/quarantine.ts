@@ -34,6 +34,7 @@ export class Quarantine {
   readonly #log: Pick<ReplicatedLog, 'status' | 'takeSnapshot'>;
   readonly #reporter: Reporter;
   readonly #listeners: (() => void)[] = [];
+  readonly #endListeners: (() => void)[] = [];
   /** The index of the state that this member found on its own disk. A later snapshot comes from another member. */
   readonly #recoveredIndex: number;
   #membership: Membership | undefined;
@@ -108,6 +109,11 @@ export class Quarantine {
     this.#listeners.push(listener);
   }
 
+  /** Calls the listener when this member's quarantine has ended. */
+  onEnded(listener: () => void): void {
+    this.#endListeners.push(listener);
+  }
+
   /** Call it after the record has changed. */
   onChange(): void {
     const { quarantined } = this.record;
@@ -123,9 +129,9 @@ export class Quarantine {
         'quarantine-ended',
         `the state of ${id} agrees with that of the majority again`,
       );
-    const isNew = this.isActive && !this.#wasActive;
+    if (this.isActive === this.#wasActive) return;
     this.#wasActive = this.isActive;
-    if (isNew) for (const listener of this.#listeners) listener();
+    for (const listener of this.isActive ? this.#listeners : this.#endListeners) listener();
   }
 
   onRestore(stored: StoredDivergenceRecord | undefined, index: number): void {

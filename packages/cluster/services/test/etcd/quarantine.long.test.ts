@@ -7,8 +7,10 @@ import { settled } from '@synod/testing';
 import { expect, type MockInstance, onTestFinished, test, vi } from 'vitest';
 import { SnapshotManager } from '../../../log/dist/snapshots/manager.js';
 import { createDialer, createMemberConnection } from '../../src/client/member-connection.js';
+import { decodeMessage } from '../../src/etcd/wire/protobuf.js';
 import { encodeData } from '../../src/protocol/data.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
+import { openSession, startCall } from './raw-clients.js';
 import { eventually, type ServedMember, servedMembers } from './served-members.js';
 
 const ids = ['a1', 'a2', 'a3'];
@@ -131,6 +133,33 @@ test('a diverged leader gives up leadership permanently, and serves nothing on e
   await store.stop(lost);
   await client.put('after', 'yes');
   expect((await store.leader()).status().member).toBe(lost === 'a2' ? 'a3' : 'a2');
+});
+
+/** The statuses that a watch of the gRPC health service has received so far. */
+function watchHealth({ etcd = '' }: ServedMember, service = ''): () => unknown[] {
+  const messages: unknown[] = [];
+  let rest = Buffer.alloc(0);
+  startCall(openSession(etcd), 'WatchHealth', { service }).stream.on('data', (bytes: Buffer) => {
+    // Each message is a prefix of five bytes and a status of two.
+    for (rest = Buffer.concat([rest, bytes]); rest.length >= 7; rest = rest.subarray(7))
+      messages.push(decodeMessage('HealthResponse', rest.subarray(5, 7)));
+  });
+  return () => messages.map((message) => Object(message).status);
+}
+
+test('a watch of the health service reports the start and the end of a quarantine', async () => {
+  const { member, backUp: compareStates } = await storeWithFault();
+  const watches = [watchHealth(member('a1')), watchHealth(member('a2')), watchHealth(member('a1'), 'other')];
+  const received = () => watches.map((statuses) => statuses());
+  await until(() => received().flat().length >= 3);
+  await compareStates();
+  await until(() => received().flat().length > 3);
+  // Once the wrong value is compacted, the states agree again.
+  await eventually(() => member('a2').call('Put', { key }));
+  const [{ header }] = await eventually(() => member('a2').call('Put', { key }));
+  await member('a2').call('Compact', { revision: header.revision });
+  await until(() => received().flat().length > 4);
+  expect(received()).toEqual([['SERVING', 'NOT_SERVING', 'SERVING'], ['SERVING'], ['SERVICE_UNKNOWN']]);
 });
 
 test('a backup never comes from a diverged member, even before the periodic check has found it', async () => {
