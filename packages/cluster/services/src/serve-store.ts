@@ -97,13 +97,15 @@ async function startStore(
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
   const trace = createTraceRecords(options, ['watches'], digestState);
+  const takeSnapshot = (): void => member?.takeSnapshot();
   // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
   // later commands and get different results.
-  const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
+  const create = (): unknown => storeV2(() => setImmediate(takeSnapshot));
   const opened = await openMember(
     create as typeof store,
     options,
-    (base, stopped) => reportAlarms(maintainStore(sampleWatches(base), settings, log, stopped), log, stopped),
+    (base, stopped) =>
+      reportAlarms(maintainStore(sampleWatches(base), settings, log, stopped, takeSnapshot), log, stopped),
     server?.metrics,
     trace,
   ).catch(async (error: unknown) => {

@@ -194,15 +194,15 @@ test('a member with a full disk steps aside and rejoins; with all disks full, on
   await settled(served);
 });
 
-test('delete, compact and defrag free a full disk', async () => {
+test('a deletion and a compaction free a full disk', async () => {
   let capacityBytes = 1024 ** 4;
   fakeFreeSpace((_, dir) => capacityBytes - sizeOf(dir));
-  const { leader, client } = await startCluster(['a1'], {});
+  const { client } = await startCluster(['a1'], {});
   for (let i = 0; i < 40; i += 1) await client.put(`event/${i}`, Buffer.alloc(1_000_000));
   // The reserve, and the margin with which a member resumes, need 320 MiB.
   capacityBytes = 322 * 1024 ** 2;
   await eventually(() => expect(client.put('k', '')).rejects.toMatchObject({ code: 'no-room' }));
-  await client.compact((await client.delete({ prefix: 'event/' })).revision);
-  await leader.call('Defragment');
+  for (let i = 0; i < 40; i += 1) await client.delete(`event/${i}`);
+  await client.compact((await client.quota()).revision);
   await eventually(() => client.put('k', ''));
 });

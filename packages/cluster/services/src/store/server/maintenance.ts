@@ -39,8 +39,9 @@ export function maintainStore(
   configured: StoreSettings,
   log: NodeLog,
   stopped: Promise<void>,
+  takeSnapshot: () => void,
 ): Service {
-  const maintenance = new Maintenance(service, configured, log);
+  const maintenance = new Maintenance(service, configured, log, takeSnapshot);
   // Errors are ignored, because the next step retries from the current state.
   const step = skipWhileRunning(() => maintenance.step().catch(() => {}));
   const timer = setInterval(step, intervalMs).unref();
@@ -69,6 +70,7 @@ class Maintenance {
   readonly #service: Service;
   readonly #configured: StoreSettings;
   readonly #log: NodeLog;
+  readonly #takeSnapshot: () => void;
   readonly #retention = new HistoryRetention();
   #isConfigured = false;
   #isStopped = false;
@@ -78,9 +80,11 @@ class Maintenance {
   /** Pending while the command that sets `dropsPrevious` runs. */
   #dropping: Promise<void> | undefined;
   #checkedCompaction = 0;
+  #reclaimedCompaction = 0;
   #lastStep: { readonly index: number; readonly time: number } | undefined;
 
-  constructor(service: Service, configured: StoreSettings, log: NodeLog) {
+  constructor(service: Service, configured: StoreSettings, log: NodeLog, takeSnapshot: () => void) {
+    this.#takeSnapshot = takeSnapshot;
     this.#service = service;
     this.#configured = configured;
     this.#log = log;
@@ -138,9 +142,19 @@ class Maintenance {
     this.#dropPreviousIfDue();
     if (!this.#isConfigured) await this.#configure(status);
     const view = this.#view(status);
+    this.#reclaimIfDiskIsFull(status, view.size);
     this.#retention.observe(view.retention(), performance.now());
     if (this.#retention.next(view) !== undefined) await this.#run(this.#retentionCommands());
     if (this.#isConfigured) this.#finishStartup();
+  }
+
+  /** A full disk stops the writes that would make the next snapshot due, and only a snapshot frees what was compacted. */
+  #reclaimIfDiskIsFull({ full, space }: ServiceStatus, { bytes, history, compacted }: StoreSize): void {
+    if (full !== true || space === undefined || compacted === this.#reclaimedCompaction) return;
+    // The snapshot must fit, and be smaller than the files that it replaces.
+    if (bytes + history >= Math.min(space.free, space.data)) return;
+    this.#reclaimedCompaction = compacted;
+    this.#takeSnapshot();
   }
 
   /** Each command is planned just before it is sent, from the latest state. */
