@@ -1,7 +1,7 @@
 import { setV8Flags } from '../loader/load.js';
 
 /**
- * Sets V8's optimisation threshold to about seven times its default. The threshold counts executed bytecode in Node 20,
+ * Sets V8's optimisation threshold to about seven times its default in Node 20 and 22. The threshold counts executed bytecode in Node 20,
  * and invocations in later versions.
  */
 const threshold = process.versions.node.startsWith('20.')

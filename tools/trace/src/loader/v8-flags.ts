@@ -12,6 +12,10 @@ const defaults = {
 };
 type Flags = Partial<typeof defaults>;
 
+// Node 24 enables Maglev, which implies a higher count than `node --v8-options` prints.
+const nodeMajor = Number.parseInt(process.versions.node, 10);
+if (nodeMajor >= 24) defaults['invocation-count-for-turbofan'] = nodeMajor === 24 ? 10_000 : 16_000;
+
 /** The flags that this thread has set. */
 const changed: Flags = {};
 
