@@ -53,7 +53,7 @@ export interface InconclusiveResult extends ResultDetails {
  * - `simulated`: random walks found no violation.
  * - `exit`: the specification stopped the search with `TLCSet("exit", TRUE)`, and unexplored states remain.
  * - `skipped`: every enabled check passed, but the `check` option disabled others that the cfg file lists, or a temporal
- *   property was not tested, because the model has no fair behaviour.
+ *   property was not tested, because the model has no fair behaviour or a constraint excludes its steps.
  */
 export type InconclusiveReason =
   | 'error'

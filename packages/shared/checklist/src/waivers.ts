@@ -5,8 +5,8 @@
 export const waivers = {
   /**
    * `explore`, `validate`, `drive`, `checkTranscription`, `assertSchedules`: An option disabled or limited the check:
-   * `--check`, `--until`, `--no-invariants`, `--cover`, `--max-length`, `--no-refusals`, `except`, `idle`.
-   * In any command, `--constant` replaced a value of the cfg file.
+   * `--check`, `--until`, `--no-invariants`, `--cover`, `--max-length`, `--no-refusals`, `except`, `idle`. In any
+   * command, the waiver also lists a value of the cfg file that `--constant` replaced.
    */
   option: 'disabled by an option',
   /**
@@ -50,7 +50,10 @@ export const waivers = {
    * such as `P => []Q` is checked only on fair behaviours that stay within the constraints.
    */
   constraint: 'a constraint excludes them from the model',
-  /** `drive`: The test could not reach some transitions, because the program chooses among those with one label. */
+  /**
+   * `drive`: The test could not reach some transitions, because several have the same label and the program chose
+   * others.
+   */
   nondeterminism: 'the implementation chose other transitions with the same labels',
   /**
    * `drive`: Some values were not reported, so they were not compared, or transitions could not be told apart. With
@@ -81,7 +84,11 @@ export const waivers = {
   'uncompared-action': 'no step of this action was compared',
   /** `drive`, `assertEquivalent`: The option `hiddenVariables` names this variable, or a step depends on a choice that only such a variable records. */
   'hidden-by-option': 'the program does not have this variable',
-  /** `validate`, `coverage`, `assertSchedules`, the matchers: The program recorded a value that [JSON cannot hold](events-and-values.md#values), such as `undefined` or a getter of a class, or passed the recorder a field that it does not write. Such an extra field is in the group `suspicious`, not in `all`. */
+  /**
+   * `validate`, `coverage`, `assertSchedules`, the matchers: The program recorded a value that [JSON cannot
+   * hold](events-and-values.md#values), such as `undefined` or a getter of a class, or passed the recorder a field that
+   * it does not write. `--deny suspicious` covers such an extra field, and `--deny all` does not.
+   */
   'dropped-value': 'it is not plain data, so it was left out and matches anything',
   /** `coverage`: A trace matches too many behaviours to examine them all. */
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
@@ -128,7 +135,10 @@ export const waivers = {
   'mutated-state': '"step" changes its state in place, so the verdict may be wrong; return a copy',
   /** `validate`: A member of the store, or a Raft or Paxos library, does not write the records that this check needs. */
   'not-recorded': 'the traces have no records of this class',
-  /** `validate`: The traces of the store have no case of this check, a Raft trace commits nothing or has no read after a write, or a trace of the Paxos kit has no decision. */
+  /**
+   * `validate`: The traces contain nothing that a check applies to: a store's traces have no case of it, a Raft trace
+   * commits nothing or has no read after a write, or a trace of the Paxos kit has no decision.
+   */
   'nothing-to-check': 'the traces have no case to check',
   /**
    * `validate`: A run of Paxos or MultiPaxos records no [decision](paxos-step-by-step.md#decisions), or records one with an
@@ -140,7 +150,7 @@ export const waivers = {
    * checked only in part.
    */
   'after-prefix': 'these events follow the longest consistent prefix of the traces',
-  /** `validate`: No trace of the store can show this property. */
+  /** `validate`: The listed property of the store cannot be checked from traces. */
   'out-of-reach': 'no trace can show this',
   /**
    * `validate`: A Raft trace does not establish the real-time order of its servers' lines, so a stale read can go
@@ -151,7 +161,7 @@ export const waivers = {
   'ambiguous-restart': 'the trace does not tell which queued writes survived',
   /** `validate`: The files of a Paxos run have no clocks, so a node that acts before its quorum is complete can go unnoticed. */
   'unordered-nodes': 'without clocks, a step that comes too early is found only if its quorum never follows',
-  /** `validate`: The header of a Paxos trace lists the rule under `Waived`. */
+  /** `validate`: The header of a Paxos trace disables a rule by listing it under `Waived`. */
   'waived-rule': 'the trace waives it',
   /**
    * `validate`: A Paxos acceptor promised or voted below its own earlier vote. Some designs allow that; in the others, the
@@ -175,8 +185,9 @@ export const waivers = {
   /** `prove`: The model of the cfg file could not be explored as a cross-check. */
   'no-instance': 'the model of the cfg file could not be explored',
   /**
-   * All: The entry has no effect on this command, as `ALIAS` has none on `validate`. So has a further conjunct of the
-   * `SPECIFICATION`.
+   * All: An entry of the cfg file has no effect on this command, such as `ALIAS` on `validate`. The waiver also covers
+   * a conjunct of the `SPECIFICATION` that is ignored, because only its initial predicate and next-state relation
+   * determine the steps.
    */
   'not-applied': 'has no effect here',
   /** `explore`, `drive`, `assertSchedules`: Random walks and schedules are not exhaustive. */
@@ -215,13 +226,16 @@ export const waivers = {
   'instance-assumption':
     'it is false, but as in TLC it is not enforced. Correct the substitution or the constants',
   /**
-   * All: An `ASSUME` of an instantiated module could not be decided. Except in `explore`, which fails as TLC does, this also
-   * covers any `ASSUME` that needs to enumerate an infinite set.
+   * All: An `ASSUME` of an instantiated module could not be decided, or any `ASSUME` needs to enumerate an infinite
+   * set. In `explore`, as in TLC, the second case is an error for the model's own assumptions.
    */
   'unevaluated-assumption': 'it cannot be evaluated',
   /** `prove`: An extended or instantiated module has theorems. They are neither proved nor used. Prove each module. */
   'other-module': 'only the theorems of the given module are proved; run "synod prove" on each module',
-  /** `drive --replay`: The outcome rests on an action that the program was never seen to perform. */
+  /**
+   * `drive --replay`: The result of the replay depends on an action that the program never performed, so its adapter
+   * may not know that name.
+   */
   'unknown-action': 'the program was never seen to perform it, so its adapter may not know this name',
   /**
    * `explore`: Every temporal property holds in a model that has no fair behaviour. Usually a constraint ends each behaviour
@@ -260,9 +274,15 @@ export const waivers = {
   'impossible-action': 'no state satisfies its guard',
   /** `history`: No read could have observed a write, because every write failed or no object is read after it is written. */
   'unobserved-writes': 'no read could have observed a write',
-  /** `validate`, `history`: The vector clocks order no event of one process with an event of another, or separate runs with several processes each overlap in time. */
+  /**
+   * `validate`, `history`: The vector clocks never order the events of two different processes. Or two files that each
+   * hold several processes overlap in time, but were checked as separate runs.
+   */
   'unordered-processes': 'the clocks do not order the events of different processes',
-  /** `validate`: A run with `"order": "clock"` conforms, but not in the order in which one of its processes heard of the events. That is a bug, or communication without a clock. */
+  /**
+   * `validate`: A run with `"order": "clock"` conforms, but not in the order in which one of its processes received the
+   * events. Either the program has a bug, or its processes communicate without a clock.
+   */
   'order-dependent': 'the run conforms in only some of the orders that its clocks allow',
   /** `validate`, `history`: Files that hold different processes and overlap in time were checked as separate runs. */
   'separate-files': 'they overlap in time, but were checked as separate runs',
@@ -291,8 +311,8 @@ export const waivers = {
    */
   'caught-assertion': 'it was caught. In a mock, call failSchedule() instead',
   /**
-   * `assertSchedules`: In the sampled schedules, these awaits always resumed in the same turn, or a task awaited another.
-   * If they stand for I/O, give each its own `pause()` or `perform()`.
+   * `assertSchedules`: In the sampled schedules, the listed awaits always resumed in the same turn, or one task awaited
+   * another, so no other task could run there. If they stand for I/O, give each its own `pause()` or `perform()`.
    */
   'not-interleaved':
     'no other task could take a turn there. If they stand for I/O, give each call its own pause() or perform()',
@@ -309,8 +329,8 @@ export const waivers = {
   'stopped-timer':
     'it ended with the schedule that started it. If the scenario needs it, start it in each schedule',
   /**
-   * `assertSchedules`: A scenario without a specification ends before its tasks, and so would an assertion at its end.
-   * Await them first.
+   * `assertSchedules`: A scenario without a specification ends before its tasks do, so an assertion at its end runs too
+   * early. Await the tasks first.
    */
   'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
   /**
@@ -331,7 +351,7 @@ export const waivers = {
   'no-specification': 'there is no specification; pass one before the scenario',
   /** `assertSchedules`: The option `constants` lists no `Acceptor` or `Voters`. If a member never logs, a quorum that is too small can pass. */
   'inferred-members': 'quorums are taken to be majorities of the logged members',
-  /** `assertSchedules`: No schedule logged this action of the specification. */
+  /** `assertSchedules`: No schedule logged the listed action of the specification. */
   'not-logged': 'not logged in any schedule',
   /** `explore`, `prove`: The test for a vacuous pass was stopped, or needs states that only TLC explored. */
   'vacuity-unknown': 'the pass may be vacuous',
