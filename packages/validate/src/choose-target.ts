@@ -106,15 +106,21 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
         engine: selectedEngine,
         target: await once(`model ${name}`, () => openTypeScript(entry.module, entry)),
       };
-    const file = join(folderOf(project, entry), `${name}.tla`);
-    const { openSpecification } = await import('@synod/state-space/node/internal');
-    const target = await once(`spec ${name}`, () =>
-      openSpecification({ spec: file, name, keep: host.cacheFor?.(name), expired }).then((model) =>
-        restrictToBundled(model, entry),
-      ),
-    );
+    const target = await once(`spec ${name}`, () => compileBundled(context, project, entry));
     return { engine: selectedEngine, target: withDisplayName(target, selectedEngine) };
   };
+}
+
+async function compileBundled(
+  { host, search }: ValidationContext,
+  project: Project,
+  entry: ModelEntry,
+): Promise<Target> {
+  const { openSpecification } = await import('@synod/state-space/node/internal');
+  const { name } = entry;
+  const spec = join(folderOf(project, entry), `${name}.tla`);
+  const model = await openSpecification({ spec, name, keep: host.cacheFor?.(name), expired: search.expired });
+  return restrictToBundled(model, entry);
 }
 
 async function chooseForUserFiles(options: Settings, open: () => Promise<Target>): Promise<EngineChoice> {

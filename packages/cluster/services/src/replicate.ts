@@ -164,10 +164,8 @@ export async function openMember<Command, Result, Query, Reply>(
   });
   monitor.start(log);
   quarantine = new Quarantine(log, reporter);
-  quarantine.onActive(() => {
-    state.endSubscriptions();
-    clients.notifyLeaderChange();
-  });
+  quarantine.onActive(() => state.endSubscriptions());
+  quarantine.onActive(() => clients.notifyLeaderChange());
   // The initial state is not worth reading if a snapshot is about to replace it.
   if (startup !== undefined || log.status().restoring === true) state.index = undefined;
   else started.resolve();
@@ -187,12 +185,8 @@ export async function openMember<Command, Result, Query, Reply>(
   if (state.index === undefined) await started.promise;
   if (startup?.snapshotBytes) healthServer?.log.snapshot(startup.snapshotBytes);
   const parts = { service, log, applyLoop, lifecycle, clients, events, point };
-  return {
-    member: createMemberApi(parts, options),
-    service,
-    log,
-    reclaimSpace: () => reclaimSpace(log).then(monitor.measureSpace),
-  };
+  const reclaim = (): Promise<void> => reclaimSpace(log).then(monitor.measureSpace);
+  return { member: createMemberApi(parts, options), service, log, reclaimSpace: reclaim };
 }
 
 function createLeaderListener(

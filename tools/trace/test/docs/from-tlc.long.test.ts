@@ -285,7 +285,7 @@ function runCommand(command: string, cwd: string): Promise<Run> {
   return args[0] === 'tlc' ? Promise.resolve(spawnSynod(args, { cwd })) : synod(args, { cwd });
 }
 
-function verify(command: string, { files, status = 0, prints, also }: Expectation): Promise<void> {
+function expectOutcome(command: string, { files, status = 0, prints, also }: Expectation): Promise<void> {
   return withFolder(async (dir) => {
     writeFiles(dir, { 'Dock.tla': dock(), 'Dock.cfg': cfg(), ...files });
     const run = await runCommand(command, dir);
@@ -310,24 +310,24 @@ it('every row has an expectation, and every expectation a row', () => {
 describe('a row has the effect that it promises', () => {
   for (const { name, second } of commandRows) {
     const needsJava = /\b(?:tlc|export|translate)\b/.test(second);
-    it.skipIf(needsJava && !hasTlc)(name, () => verify(second.slice(1, -1), expectations[name]));
+    it.skipIf(needsJava && !hasTlc)(`${name}`, () => expectOutcome(second.slice(1, -1), expectations[name]));
   }
-  it.each(Object.entries(notes))('%s', (_, note) => verify(note.command, note));
+  it.each(Object.entries(notes))('%s', (_, note) => expectOutcome(note.command, note));
   it.each(exitCodeRows)('$name', ({ name, third }) =>
-    verify('synod check Dock.tla', { ...outcomes[name], status: Number(third) }),
+    expectOutcome('synod check Dock.tla', { ...outcomes[name], status: Number(third) }),
   );
 });
 
 const optionsIn = (text: string): string[] => text.match(/(?<=[`\s])-[a-z]\w+/gi) ?? [];
 
 it.each(unmatchedRows.flatMap(({ name }) => optionsIn(name)))('synod check rejects %s', (option) =>
-  verify(`synod check Dock.tla ${option}`, { status: 2, prints: /unknown option/ }),
+  expectOutcome(`synod check Dock.tla ${option}`, { status: 2, prints: /unknown option/ }),
 );
 
 it.skipIf(!hasTlc)("every option in TLC's help has a row", () => {
   const help = stripVTControlCharacters(spawnSynod(['tlc', '-help']).stdout);
   const options = help.match(/(?<=^\t)-\w{2,}/gm) ?? [];
   expect(options.length).toBeGreaterThan(20);
-  const listed = namesOf(rows).flatMap(optionsIn);
-  expect(options.filter((option) => !listed.includes(option))).toEqual([]);
+  const listed = new Set(namesOf(rows).flatMap(optionsIn));
+  expect(options.filter((option) => !listed.has(option))).toEqual([]);
 });

@@ -116,9 +116,7 @@ export function startMember(context: MemberOptions): Member {
     },
     campaign: () => filter.step({ type: 'lead' }),
     transferLeadership: (to) => transferLeadership(context, components, to),
-    announceSuccessorActive() {
-      for (const other of peerIds) components.peers.send(other, { type: 'gone-on' });
-    },
+    announceSuccessorActive: () => announceSuccessorActive(components, peerIds),
     get hasSnapshot() {
       return components.snapshots.hasSnapshot;
     },
@@ -141,12 +139,7 @@ export function startMember(context: MemberOptions): Member {
       return finalSnapshot.isDetached ? undefined : ballotPositionOf(context, components);
     },
     idle: () => host.flush(),
-    async reclaimed() {
-      await components.snapshots.idle();
-      // The old segments become obsolete when the checkpoint is durable.
-      await host.flush();
-      await purged();
-    },
+    reclaimed: () => untilReclaimed(components),
     takeFinalSnapshot: () => finalSnapshot.take(),
     async stop(failure) {
       clearInterval(ticker);
@@ -156,6 +149,17 @@ export function startMember(context: MemberOptions): Member {
       if (failure === undefined || context.options.rotatingTrace !== undefined) recorder.close();
     },
   };
+}
+
+function announceSuccessorActive({ peers }: Components, peerIds: readonly NodeId[]): void {
+  for (const other of peerIds) peers.send(other, { type: 'gone-on' });
+}
+
+async function untilReclaimed({ snapshots, host }: Components): Promise<void> {
+  await snapshots.idle();
+  // The old segments become obsolete when the checkpoint is durable.
+  await host.flush();
+  await purged();
 }
 
 /** Asks the peers in turn, for as long as this member has no state. */

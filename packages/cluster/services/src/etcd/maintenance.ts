@@ -84,7 +84,7 @@ function healthHandlers(member: EtcdMember): Pick<Handlers, 'Check' | 'WatchHeal
     },
     WatchHealth: (call) => ({
       onRequest({ service }) {
-        if (service !== '') return void call.send({ status: 'SERVICE_UNKNOWN' });
+        if (service !== '') return call.send({ status: 'SERVICE_UNKNOWN' });
         watches.add(call);
         call.onEnd(() => watches.delete(call));
         call.send({ status: status() });

@@ -132,14 +132,14 @@ test.each([
   expect(() => credentials(filesOf(name, issuing), owner)).toThrow(
     expect.objectContaining({ code: 'certificate', message }),
   );
-  const log = vi.fn();
+  const log = vi.fn<(line: unknown) => void>();
   credentials(filesOf(name, issuing, root), { ...owner, log });
   expect(log).not.toHaveBeenCalled();
 });
 
 test("a CA file with only the root of the other end's certificate works, with a warning", async () => {
   const server = await serve(root, issuing);
-  const log = vi.fn();
+  const log = vi.fn<(line: unknown) => void>();
   const { context } = credentials(filesOf('other/issuing/client', issuing, 'own/ca'), { log })();
   expect(log.mock.calls).toMatchObject([[{ event: 'root-ca-missing' }]]);
   expect(await server.connect('own/client', { secureContext: context })).toMatchObject({
@@ -149,7 +149,7 @@ test("a CA file with only the root of the other end's certificate works, with a 
 
 test('a reload keeps the previous CA file if the new one has no root', () => {
   const files = filesOf('other/issuing/a1', issuing, root);
-  const log = vi.fn();
+  const log = vi.fn<(line: unknown) => void>();
   const current = credentials(files, { member: 'a1', log });
   const before = current();
   writeFileSync(files.ca, read(issuing));

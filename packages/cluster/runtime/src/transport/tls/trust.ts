@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import type { TLSSocket } from 'node:tls';
+import type { DetailedPeerCertificate, TLSSocket } from 'node:tls';
 
 /** Whether a certificate is self-signed. Node accepts only a chain that ends in such a CA certificate. */
 export function isRoot(certificate: X509Certificate): boolean {
@@ -40,12 +40,13 @@ export class TrustedConnections {
 
   /** Tracks a verified connection, or closes it if a reload during its handshake has removed its CA. */
   add(socket: TLSSocket): void {
-    const leaf = socket.getPeerCertificate(true);
-    if (!socket.authorized || leaf?.raw === undefined) return;
+    // Node's types omit that a closed socket gives null, and a peer without a certificate an empty object.
+    const leaf = socket.getPeerCertificate(true) as DetailedPeerCertificate | null;
+    if (!socket.authorized || leaf === null || !Object.hasOwn(leaf, 'raw')) return;
     const anchors: string[] = [];
     for (let link = leaf, isLast = false; !isLast; link = link.issuerCertificate) {
-      const { fingerprint256: fingerprint, issuerCertificate: issuer = link } = link;
-      isLast = issuer === link;
+      const fingerprint = link.fingerprint256;
+      isLast = !Object.hasOwn(link, 'issuerCertificate') || link.issuerCertificate === link;
       if (isLast || this.#authorities.has(fingerprint)) anchors.push(fingerprint);
       else if (link !== leaf) this.#intermediates.set(fingerprint, new X509Certificate(link.raw));
     }
