@@ -20,6 +20,7 @@ export function modelDirectory(): Files {
     ...Object.fromEntries(copies.map((name) => [name, readFileSync(input(name), 'base64')])),
     'Toggle.cfg': withDirective('expect StaysZero', 'Toggle.cfg'),
     'ToggleLiveness.cfg': withDirective('expect ReachesTwo', 'ToggleLiveness.cfg'),
+    'ToggleEither.cfg': withDirective('expect deadlock or StaysZero', 'Toggle.cfg'),
     'LockIsSafe.cfg': withDirective('expect Exclusive', 'Lock.cfg'),
     'LockIsStuck.cfg': btoa('\\* synod: expect deadlock\nCONSTANT Client = {}\nINIT Init\nNEXT Next\n'),
     'Renamed.cfg': withDirective('module Lock', 'Lock.cfg'),

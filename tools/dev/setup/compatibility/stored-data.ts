@@ -48,7 +48,8 @@ export const nodeSample = (): Files => ({ ledger: readSample('661145b/ledger.bas
 /** Sessions and leases must not expire while a test reads them. */
 const ttl = 3_600_000;
 
-export function writeMemberSample(root: string): Promise<MemberSample> {
+/** @param quotaBytes under 4 MiB, the first compaction makes the store drop the previous values of its revision */
+export function writeMemberSample(root: string, quotaBytes = 10_000_000): Promise<MemberSample> {
   return withScratch(async ({ dir, defer }) => {
     const { backUp, connectStore, serveStore } = await importPackage(root, 'services');
     const { a1, http, etcd } = await freeAddresses('a1', 'http', 'etcd');
@@ -62,11 +63,11 @@ export function writeMemberSample(root: string): Promise<MemberSample> {
     defer(() => client.close());
     await until('the etcd endpoint', async () => (await fetch(`http://${etcd}/readyz`)).ok);
 
-    await writeEverything(client, etcd, 1);
+    await writeEverything(client, etcd, 1, quotaBytes);
     await client.compact(3);
     member.takeSnapshot();
     await until('a snapshot', () => readdirSync(data).some((name) => /^snapshot\.\d+$/.test(name)));
-    await writeEverything(client, etcd, 2);
+    await writeEverything(client, etcd, 2, quotaBytes);
     await client.compact(4);
     await post(etcd, 'maintenance/alarm', { action: 'ACTIVATE', memberID: '7', alarm: 'NOSPACE' });
     await backUp([a1], join(dir, 'shop.backup'));
@@ -80,7 +81,12 @@ export function writeMemberSample(root: string): Promise<MemberSample> {
 }
 
 /** Runs every kind of write. Round 1 ends up in the snapshot, and round 2 in the log. */
-async function writeEverything(client: StoreClient, etcd: string, round: number): Promise<void> {
+async function writeEverything(
+  client: StoreClient,
+  etcd: string,
+  round: number,
+  quotaBytes: number,
+): Promise<void> {
   await client.put('pears', `${round}2`);
   await client.put('pears', `${round}1`);
   await client.put(Uint8Array.of(0, 255, round), Uint8Array.of(254, 0, 128));
@@ -95,7 +101,7 @@ async function writeEverything(client: StoreClient, etcd: string, round: number)
   await client.put(`session/${round}`, 'open', { lease: (await client.lease(ttl)).id });
   await client.lock(`lock-${round}`, { ttl, holder: 'ann' });
   await client.variable(`captain-${round}`).propose('bob');
-  await client.quota({ bytes: round * 10_000_000, history: round * 1_000_000 });
+  await client.quota({ bytes: round * quotaBytes, history: (round * quotaBytes) / 10 });
   const revoked = await client.grant(ttl, { id: `${round}` });
   await client.put('revoked', 'soon', { leaseId: revoked });
   await client.revoke(revoked);

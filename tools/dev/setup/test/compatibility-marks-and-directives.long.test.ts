@@ -80,6 +80,7 @@ it('records models whose verdicts depend on their directives', async () => {
     'LockIsStuck.cfg': 'conforms',
     'Renamed.cfg': 'conforms',
     'Toggle.cfg': 'conforms',
+    'ToggleEither.cfg': 'conforms',
     'ToggleLiveness.cfg': 'conforms',
   });
 });
