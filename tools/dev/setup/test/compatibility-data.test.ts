@@ -22,7 +22,11 @@ async function read(member: StoreMember, revision?: number): Promise<unknown> {
   return 'kvs' in reply ? reply.kvs.map(({ key, value }) => `${String(key)}=${String(value)}`) : reply;
 }
 
-describe.each(recorded<MemberSample>('member.json'))('the sample member data written by %s', (_, sample) => {
+const memberSamples = ['member.json', 'nearly-full-member.json'].flatMap((file) =>
+  recorded<MemberSample>(file).map(([release, sample]) => [`${release}/${file}`, sample] as const),
+);
+
+describe.each(memberSamples)('the sample member data of %s', (_, sample) => {
   it('has a snapshot, a log, sessions, leases and etcd metadata', () => {
     expect(Object.keys(sample.files).join()).toMatch(/segment\..*snapshot\..*backup/);
     const { sessions, leases, notes, revisions } = sample.member;
