@@ -4,6 +4,7 @@ import { formatValue, namesOf, rejectUnknownOptions } from '@synod/runtime/inter
 import { bootstrapAtomically, type InitialState } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
 import { ServiceError } from './protocol/errors.js';
+import { warnOperator } from './server/event-reporter.js';
 import { imageOfState, readStored } from './server/startup/rebuilder.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { isEmptied, keepsState } from './state/image-content.js';
@@ -88,7 +89,7 @@ async function restoreAndCompare(
   const { image: stored } = await readStored(readChunks(backup), application);
   const digestFailure = stored.digestFailure ?? restored?.digestFailure;
   if (digestFailure !== undefined)
-    process.emitWarning(digestFailure, { type: 'SynodWarning', code: 'digest-failed' });
+    warnOperator({ level: 'error', event: 'digest-failed', fields: {}, message: digestFailure });
   if (keepsState(stored, restored, initial)) return { machine, isUnconfirmed };
   if (startFrom !== 'snapshot' && restored && isEmptied(stored, restored, initial))
     throw new ServiceError(

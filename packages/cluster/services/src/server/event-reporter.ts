@@ -77,9 +77,9 @@ function createWarningLogger(): NodeLog {
   };
 }
 
-/** The default logger of the replicated log. It warns only of the events that need an operator. */
+/** The default logger of the replicated log and of `restoreBackup`. It warns only of the events that need an operator. */
 export const warnOperator: NodeLog = ({ event, message = event }) => {
-  if (event === 'joining' || event === 'trace-gap')
+  if (event === 'joining' || event === 'trace-gap' || event === 'digest-failed')
     process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
 
