@@ -308,10 +308,11 @@ it('every row has an expectation, and every expectation a row', () => {
 });
 
 describe('a row has the effect that it promises', () => {
-  for (const { name, second } of commandRows) {
+  it.for(commandRows)('$name', async ({ name, second }, { skip }) => {
     const needsJava = /\b(?:tlc|export|translate)\b/.test(second);
-    it.skipIf(needsJava && !hasTlc)(`${name}`, () => expectOutcome(second.slice(1, -1), expectations[name]));
-  }
+    skip(needsJava && !hasTlc);
+    await expectOutcome(second.slice(1, -1), expectations[name]);
+  });
   it.each(Object.entries(notes))('%s', (_, note) => expectOutcome(note.command, note));
   it.each(exitCodeRows)('$name', ({ name, third }) =>
     expectOutcome('synod check Dock.tla', { ...outcomes[name], status: Number(third) }),
