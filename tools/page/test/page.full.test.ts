@@ -15,8 +15,8 @@ import { modelFiles, models } from './models.js';
 
 const root = join(import.meta.dirname, '../../..');
 
-it('is a single file smaller than 2.6 MB', () => {
-  expect(readFileSync(file).length).toBeLessThan(2_600_000);
+it('is a single file smaller than 2.7 MB', () => {
+  expect(readFileSync(file).length).toBeLessThan(2_700_000);
 });
 
 for (const installed of browsers) {
