@@ -34,7 +34,7 @@ function createMember(maxBytes?: number) {
   let index = 0;
   const service = {
     machine,
-    quarantine: { isActive: false, onActive() {} },
+    quarantine: { isActive: false, onActive() {}, onEnded() {} },
     readBarrier: async () => {},
     status: () => ({
       member: 'a1',
