@@ -150,24 +150,19 @@ function measured(row: RegExp, column: string): string {
 
 const speedup = (kind: string) =>
   measured(new RegExp(`^Geometric mean of \\d+ ${kind}models$`), 'Speedup over TLC');
-const rate = (workload: string) => measured(new RegExp(`^${workload}-long: `), 'Throughput per second');
-const ratio = (operation: string) => measured(new RegExp(`^\\d+, ${operation}$`), 'Ratio');
 
-it.each([
-  ['README.md', () => [speedup(''), speedup('consensus '), rate('\\w+'), ratio('put, etcd v3 API')]],
-  [
-    'docs/reference/performance.md',
-    () => [
-      ...['', 'long ', 'consensus '].map(speedup),
-      ...['\\w+', 'forum', 'versions', 'hidden', 'paxos', 'slots'].map(rate),
-      ...['put', 'get', 'put, etcd v3 API', 'get, etcd v3 API'].map(ratio),
-    ],
-  ],
-])('the figures of %s are those of the benchmarks (update them with vitest -u)', async (page, figuresOf) => {
-  const figures = figuresOf();
-  const text = read(page).replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
+it('the headlines of the README are those of the benchmarks (update them with vitest -u)', async () => {
+  const figures = [
+    speedup(''),
+    speedup('consensus '),
+    ...['With `--duration`', 'TLC 2.18'].map((search) => measured(/^All three$/, search)),
+    measured(/^check, /, 'Time (s)'),
+    measured(/^\w+-long: /, 'Throughput per second'),
+    measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
+  ];
+  const text = read('README.md').replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
   expect(figures).toEqual([]);
-  await expect(text).toMatchFileSnapshot(join(root, page));
+  await expect(text).toMatchFileSnapshot(join(root, 'README.md'));
 });
 
 describe('a count stands on one page, and elsewhere only in the output of a command', () => {

@@ -52,7 +52,7 @@ export function corpusCommand(root: string): Command {
     .option('--runs <n>', 'time each large model this often, and report the medians', parseCount, 1)
     .option('--tlc <file>', "cache TLC's results in this file")
     .option('--long', "time the longest models of tlaplus/Examples, up to the states of TLC's first minute")
-    .option('--consensus', 'likewise for four models in clones of raft-tlaplus and specula-case-studies')
+    .option('--consensus', 'likewise for the consensus models in a clone of specula-case-studies')
     .option(
       '--baseline <clone>',
       'compare with this built clone instead of TLC, up to the states that it finds in --timeout',

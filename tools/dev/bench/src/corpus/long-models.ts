@@ -20,12 +20,15 @@ export const longestModel: ModelSelection = (entries) =>
     .toSorted((a, b) => `${a.runtime}`.localeCompare(`${b.runtime}`))
     .slice(-1);
 
-/** In clones of Vanlightly/raft-tlaplus and specula-org/specula-case-studies. */
-const consensusModels: readonly string[] = [
-  'standard-raft/Raft',
-  'pull-raft/KRaft',
-  'braft/spec/MC',
-  'n2paxos/spec/MC',
+/** The consensus systems of specula-org/specula-case-studies that have a long search, and that no engine was tuned on. */
+const consensusSystems = [
+  'aptosbft',
+  'autobahn',
+  'besu-qbft',
+  'cometbft',
+  'epaxos',
+  'sofa-jraft',
+  'substrate',
 ];
 
 /**
@@ -34,12 +37,13 @@ const consensusModels: readonly string[] = [
  * @throws InputError if one is missing, because the mean would then be that of other models
  */
 export function selectConsensusModels(models: readonly CorpusModel[]): readonly CorpusModel[] {
-  return consensusModels.map((name) => {
+  return consensusSystems.map((system) => {
+    const name = `${system}/spec/MC`;
     const model = models.find((candidate) => candidate.name.endsWith(`/${name}`));
     if (model === undefined) throw new InputError('corpus', `no clone in that directory has ${name}.cfg`);
-    // A deadlock, or the invariant that braft violates, would end the search early.
+    // A deadlock would end the search early.
     const cfg = join(model.dir, model.cfg);
-    const text = readFileSync(cfg, 'utf8').replaceAll(/CHECK_DEADLOCK\s+\w+|PendingPersistStateInv/g, '');
+    const text = readFileSync(cfg, 'utf8').replaceAll(/CHECK_DEADLOCK\s+\w+/g, '');
     writeFileSync(cfg, `CHECK_DEADLOCK FALSE\n${text}`);
     return { ...model, name, workers: 'auto' };
   });

@@ -70,9 +70,13 @@ export function plainTable(head: Cells, rows: readonly Cells[]): string {
 
 const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 
-/** Formats the results for tools/dev/bench/results.md. */
+/** Formats the results for tools/dev/bench/results.md, which has no comparison with an earlier release. */
 export function resultMarkdown(results: readonly BenchmarkResult[]): string {
-  const { head, rows } = resultGrid(results);
+  const alone = { baseline: undefined, ratio: undefined };
+  const shown = results.map((result) =>
+    result.benchmark.group === 'small' ? { ...result, ...alone } : result,
+  );
+  const { head, rows } = resultGrid(shown);
   return markdownTable(
     head,
     rows.map(({ cells }) => cells),
