@@ -63,6 +63,12 @@ const commonRows: readonly Row[] = [
     },
   ],
   ['one valid and one invalid message', 'TypeOK', { msgs: [m1a(0), m1a(7)] }],
+  ['a message with an extra field', 'TypeOK', { msgs: ['[type |-> "1a", bal |-> 0, slot |-> 1]'] }],
+  [
+    'a vote with an extra field',
+    'TypeOK',
+    { msgs: [m1b('a1', 1, ['[bal |-> 0, val |-> v1, slot |-> 1]', none])] },
+  ],
   ['a 1b message from a non-acceptor', 'TypeOK', { msgs: [m1b('a9', 1)] }],
   ['a 1b message with a ballot outside Ballot', 'TypeOK', { msgs: [m1b('a1', 7)] }],
   ['a 1b message with an invalid vote', 'TypeOK', { msgs: [m1b('a1', 1, [vote(7, 'v1'), none])] }],

@@ -37,6 +37,8 @@ describe('TypeOK is FALSE', () => {
     ['TypeOK: a 2b message from a non-acceptor', { msgs: [m2b('a9', 0, 'v1')] }],
     ['TypeOK: a 2b message with a ballot outside Ballot', { msgs: [m2b('a1', 7, 'v1')] }],
     ['TypeOK: a 2b message for a value outside Value', { msgs: [m2b('a1', 0, 'v9')] }],
+    ['TypeOK: a 1a message with an extra field', { msgs: ['[type |-> "1a", bal |-> 0, val |-> v1]'] }],
+    ['TypeOK: a 2b message that says 2a', { msgs: ['[type |-> "2a", acc |-> a1, bal |-> 0, val |-> v1]'] }],
     ['TypeOK: a message of an unknown type', { msgs: ['[type |-> "3a", bal |-> 0]'] }],
   ])('%s', (_, variables) => {
     expect(TypeOK(k, state(variables))).toBe(false);

@@ -1,4 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
+import { hasDomain } from '@synod/spec/internal';
 import { forAll, isFunctionOn } from '@synod/tla';
 import { define } from './module.js';
 import type { Constants, Message, State } from './state.js';
@@ -6,12 +7,16 @@ import type { Constants, Message, State } from './state.js';
 /** Whether m is a well-formed message: `m \in Message`. @spec Paxos!Message */
 export const isMessage = define.operator('isMessage(k, m)', (k: Constants, m: Message): boolean => {
   switch (m.type) {
-    case '1a': return k.Ballot.has(m.bal);                                  // [type : {"1a"}, bal : Ballot]
-    case '1b': return k.Acceptor.has(m.acc) && k.Ballot.has(m.bal)          // \cup [type : {"1b"}, acc : Acceptor, bal : Ballot,
+    case '1a': return hasDomain(m, 'type', 'bal')                           // [type : {"1a"},
+      && k.Ballot.has(m.bal);                                               //  bal : Ballot]
+    case '1b': return hasDomain(m, 'type', 'acc', 'bal', 'mbal', 'mval')    // \cup [type : {"1b"},
+      && k.Acceptor.has(m.acc) && k.Ballot.has(m.bal)                       //       acc : Acceptor, bal : Ballot,
       && (k.Ballot.has(m.mbal) || m.mbal === -1)                            //       mbal : Ballot \cup {-1},
       && (k.Value.has(m.mval) || m.mval === k.None);                        //       mval : Value \cup {None}]
-    case '2a': return k.Ballot.has(m.bal) && k.Value.has(m.val);            // \cup [type : {"2a"}, bal : Ballot, val : Value]
-    case '2b': return k.Acceptor.has(m.acc) && k.Ballot.has(m.bal)          // \cup [type : {"2b"}, acc : Acceptor, bal : Ballot,
+    case '2a': return hasDomain(m, 'type', 'bal', 'val')                    // \cup [type : {"2a"},
+      && k.Ballot.has(m.bal) && k.Value.has(m.val);                         //       bal : Ballot, val : Value]
+    case '2b': return hasDomain(m, 'type', 'acc', 'bal', 'val')             // \cup [type : {"2b"},
+      && k.Acceptor.has(m.acc) && k.Ballot.has(m.bal)                       //       acc : Acceptor, bal : Ballot,
       && k.Value.has(m.val);                                                //       val : Value]
     default: return false;
   }

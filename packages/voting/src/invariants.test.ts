@@ -28,6 +28,7 @@ describe('an invariant is FALSE', () => {
   it.each<[string, PerAcceptor, PerAcceptor]>([
     ['TypeOK: a vote in a ballot outside Ballot', ['{<<0, v1>>, <<7, v1>>}', '{}', '{}'], at0],
     ['TypeOK: a vote for a value outside Value', ['{<<0, v9>>}', '{}', '{}'], at0],
+    ['TypeOK: a vote with a third component', ['{<<0, v1, 0>>}', '{}', '{}'], at0],
     ['TypeOK: a promise for a ballot outside Ballot', none, [0, 7, -1]],
     [
       'VotesSafe: a vote while other acceptors can still vote in a lower ballot',

@@ -1,4 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
+import { hasDomain } from '@synod/spec/internal';
 import { forAll, implies, isFunctionOn, type TlaSet } from '@synod/tla';
 import { define } from './module.js';
 import { SafeAt } from './safety.js';
@@ -7,7 +8,7 @@ import { VotedFor } from './votes.js';
 
 /** `votes \in SUBSET (Ballot \X Value)` */
 const areVotes = (k: Constants, votes: TlaSet<Vote>): boolean =>
-  forAll(votes, ([b, v]) => k.Ballot.has(b) && k.Value.has(v));
+  forAll(votes, (vt) => hasDomain(vt, 1, 2) && k.Ballot.has(vt[0]) && k.Value.has(vt[1]));
 
 /** The type invariant: each acceptor has a set of votes, and a ballot or -1. @spec Voting!TypeOK */
 export const TypeOK: Predicate = define.operator('TypeOK(k, s)', (k, s) => {

@@ -17,6 +17,12 @@ function rejection(work: () => unknown): string {
 }
 
 describe('readConstants', () => {
+  it('rejects NaN as a scalar, because it does not equal itself', () => {
+    expect(rejection(() => readConstants('M', { None: scalar }, { None: Number.NaN }))).toMatch(
+      /^bad-constant/,
+    );
+  });
+
   it('returns valid constants unchanged', () => {
     expect(readConstants('M', shapes, good)).toBe(good);
   });

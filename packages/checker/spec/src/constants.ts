@@ -11,7 +11,7 @@ export interface Shape {
 /** A value that can be compared with `===`: a model value, a string or an integer. */
 export const scalar: Shape = {
   what: 'a model value, a string or an integer',
-  fits: (value) => ['symbol', 'string', 'number'].includes(typeof value),
+  fits: (value) => ['symbol', 'string', 'number'].includes(typeof value) && !Number.isNaN(value),
 };
 
 export const integer: Shape = { what: 'an integer', fits: (value) => Number.isSafeInteger(value) };
@@ -83,9 +83,15 @@ function constantKey(name: string, value: TlaValue): string {
  * @param advice explains what is wrong with the constants and how to fix it
  * @throws InputError if the assumption is false
  */
-export function assume(module: string, assumption: string, holds: boolean, advice: string): void {
+export function assume(
+  module: string,
+  assumption: string,
+  holds: boolean,
+  advice: string | (() => string),
+): void {
   if (holds) return;
-  throw new InputError('assumption', `the constants violate ${assumption} of ${module}: ${advice}`);
+  const explanation = typeof advice === 'function' ? advice() : advice;
+  throw new InputError('assumption', `the constants violate ${assumption} of ${module}: ${explanation}`);
 }
 
 /** The constants of a bounded model, by name, as its cfg file assigns them. */

@@ -6,3 +6,4 @@
 
 export { bodyOf, uncheckedSteps } from './call.js';
 export { type Definer, definer } from './define.js';
+export { hasDomain, isSequenceOf, sequenceOn, subSeq } from './operators.js';
