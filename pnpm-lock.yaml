@@ -471,6 +471,24 @@ importers:
         specifier: 3.35.1
         version: 3.35.1
 
+  packages/formula-comparison:
+    dependencies:
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../checker/compiler
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../models
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      acorn:
+        specifier: 8.19.0
+        version: 8.19.0
+
   packages/main:
     dependencies:
       '@synod/conformance':
@@ -991,6 +1009,9 @@ importers:
       '@synod/consensus':
         specifier: workspace:*
         version: link:../../../packages/consensus
+      '@synod/formula-comparison':
+        specifier: workspace:*
+        version: link:../../../packages/formula-comparison
       '@synod/log':
         specifier: workspace:*
         version: link:../../../packages/cluster/log
@@ -1103,6 +1124,9 @@ importers:
       '@synod/explorer':
         specifier: workspace:*
         version: link:../../packages/checker/explorer
+      '@synod/formula-comparison':
+        specifier: workspace:*
+        version: link:../../packages/formula-comparison
       '@synod/linearizable':
         specifier: workspace:*
         version: link:../../packages/checker/linearizable

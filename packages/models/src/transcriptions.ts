@@ -1,5 +1,5 @@
 import { Consensus } from '@synod/consensus';
-import { Log, MultiPaxos, MultiPaxosLeader, ReplicatedLog } from '@synod/multipaxos';
+import { Log, LogByOne, MultiPaxos, MultiPaxosLeader, ReplicatedLog } from '@synod/multipaxos';
 import { Paxos } from '@synod/paxos';
 import type { Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
@@ -68,4 +68,9 @@ export function transcriptionOf(module: string): Transcription {
     'unknown-module',
     `module ${module} has no TypeScript transcription; the transcribed modules are ${known}`,
   );
+}
+
+/** The specifications that transcribe a module, by export name. Log has one for each of `Spec` and `SpecOne`. */
+export function specificationsOf(module: string): Readonly<Record<string, Specification>> {
+  return { [module]: transcriptionOf(module).specification, ...(module === LogByOne.name && { LogByOne }) };
 }

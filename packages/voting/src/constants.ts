@@ -22,6 +22,6 @@ export function constants(assignment: Assignment): Constants {
 
 /** Checks Voting's assumptions about its constants. Paxos makes the same assumptions. */
 export function assumeVoting(module: string, k: Constants): void {
-  assume(module, 'QuorumAssumption', QuorumAssumption(k), () => quorumAdvice(k));
+  assume(module, 'QuorumAssumption', QuorumAssumption(k), quorumAdvice(k));
   assume(module, 'BallotAssumption', BallotAssumption(k), 'Ballot must be 0..n for some n, without gaps');
 }

@@ -1,8 +1,12 @@
 import { isSubset } from '@synod/tla';
 import type { Constants } from './state.js';
 
-/** Names the quorums that violate QuorumAssumption, or returns an empty string. */
-export function quorumAdvice({ Acceptor, Quorum }: Constants): string {
+/** The advice for constants that violate QuorumAssumption. It is lazy, so that it never runs for valid ones. */
+export function quorumAdvice(k: Constants): () => string {
+  return () => wrongQuorums(k);
+}
+
+function wrongQuorums({ Acceptor, Quorum }: Constants): string {
   const stray = Quorum.elements.find((Q) => !isSubset(Q, Acceptor));
   if (stray !== undefined)
     return `the quorum ${stray.key} is not a subset of Acceptor = ${Acceptor.key}; change Quorum`;

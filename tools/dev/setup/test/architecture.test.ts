@@ -36,6 +36,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/paxos': 'tla spec voting',
   'packages/multipaxos': 'tla spec voting',
   'packages/models': 'tla spec compiler liveness conformance consensus voting paxos multipaxos',
+  'packages/formula-comparison': 'tla spec compiler models',
   'packages/monitors': 'checklist tla state-space trace-validation multipaxos models',
   'packages/validate': 'checklist tla tlc compiler state-space trace-validation models monitors',
   'packages/schedules':
