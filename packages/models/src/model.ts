@@ -3,7 +3,7 @@ import { type Constants, instantiate, type TransitionSystem, withInitialPredicat
 import { type Config, InputError, key, parseConfig } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { folderOf, type ModelEntry, type Project } from './project.js';
-import { isTranscribed, type Transcription, transcriptionOf } from './transcriptions.js';
+import { isTranscribed, specificationsOf, type Transcription, transcriptionOf } from './transcriptions.js';
 
 /** A transcription (a TypeScript port of a TLA+ module), and the URL of the JavaScript module that exports it. */
 type TranscriptionSource = Pick<Transcription, 'specification' | 'url'>;
@@ -21,7 +21,8 @@ export interface Model {
 }
 
 /**
- * Reads a model's cfg file and instantiates the transcription with its constants.
+ * Reads a model's cfg file and instantiates the transcription with its constants. A sampled model's states are left to
+ * `restrictToSample`, which reads them from the export.
  *
  * @param transcription defaults to the transcription of the model's module
  * @throws InputError if the cfg cannot be read, or its constants do not fit the specification
@@ -29,15 +30,29 @@ export interface Model {
 export async function openModel(
   project: Project,
   entry: ModelEntry,
-  transcription: TranscriptionSource = transcriptionOf(entry.module),
+  transcription: TranscriptionSource = transcriptionOfModel(entry),
 ): Promise<Model> {
   const { file, text } = await readCfg(project, entry);
   return withErrorFile(file, () => {
     const config = parseConfig(text, file);
-    const constants = constantsOf(config);
-    const system = instantiate(transcription.specification, constants);
-    return { entry, constants, transcription, ...applyConfig(system, config) };
+    const { specification } = transcription;
+    // The module of a sampled model also declares the model values that its states mention.
+    const isOwn = ([name]: readonly [string, unknown]): boolean =>
+      entry.sampled !== true || specification.constantNames.includes(name);
+    const constants = Object.fromEntries(Object.entries(constantsOf(config)).filter(isOwn));
+    const system = instantiate(specification, constants);
+    return { entry, constants, transcription, ...applyConfig(system, config, entry) };
   });
+}
+
+function transcriptionOfModel({ name, module, transcription }: ModelEntry): TranscriptionSource {
+  if (transcription === undefined) return transcriptionOf(module);
+  const specification = specificationsOf(module)[transcription];
+  if (specification !== undefined) return { specification, url: transcriptionOf(module).url };
+  throw new InputError(
+    'bad-models',
+    `${name} names the transcription ${transcription}, which ${module} does not have`,
+  );
 }
 
 /** Runs `work`, and attributes any InputError that has no file to `file`. */
@@ -94,8 +109,9 @@ export function constantsOf({ constants, substitutions }: Config): Constants {
 function applyConfig(
   system: TransitionSystem,
   { init = 'Init', next = 'Next', invariants, places }: Config,
+  { sampled = false }: ModelEntry,
 ): Pick<Model, 'system' | 'hasCustomInit' | 'hasTransitions'> {
-  if (next !== 'Next' && next !== 'NoStep') {
+  if (!sampled && next !== 'Next' && next !== 'NoStep') {
     throw new InputError(
       'unknown-next',
       `NEXT must be Next, or NoStep for a model without transitions`,
@@ -103,7 +119,7 @@ function applyConfig(
     );
   }
   const hasCustomInit = init !== 'Init';
-  const withInit = hasCustomInit ? withInitialPredicate(system, init, next === 'Next') : system;
+  const withInit = hasCustomInit && !sampled ? withInitialPredicate(system, init, next === 'Next') : system;
   // A cfg file cannot name a theorem, so the model's module defines an alias with the suffix `Holds`. Strip the suffix.
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));
@@ -111,5 +127,5 @@ function applyConfig(
     const message = `invariant ${unknown} is not defined in the TypeScript transcription of ${system.name}`;
     throw new InputError('unknown-invariant', message, places.get(unknown));
   }
-  return { system: { ...withInit, invariants: names }, hasCustomInit, hasTransitions: next === 'Next' };
+  return { system: { ...withInit, invariants: names }, hasCustomInit, hasTransitions: next !== 'NoStep' };
 }

@@ -20,6 +20,12 @@ export interface ModelEntry {
   readonly explored: boolean;
   /** Whether `synod check` skips the model unless it is requested by name, because its module is not one of the Paxos modules transcribed to TypeScript. */
   readonly byName: boolean;
+  /** Whether `npm run conform` checks the model by default. */
+  readonly quick?: boolean;
+  /** Whether the model has only sampled states and their steps, as those in `specs/sampled` do. */
+  readonly sampled?: boolean;
+  /** The name under which the model's transcription is exported, if it is not the module's. */
+  readonly transcription?: string;
 }
 
 /** The locations of the specifications and their TLC exports. */
@@ -88,21 +94,28 @@ const count: FieldCheck = [
   'a positive integer',
 ];
 const flag: FieldCheck = [(value) => typeof value === 'boolean', 'true or false'];
+const optional = ([isValid, expected]: FieldCheck): FieldCheck => [
+  (value) => value === undefined || isValid(value),
+  expected,
+];
 const subdirectory: FieldCheck = [
-  (value) => value === undefined || (typeof value === 'string' && /^\w[\w-]*(\/\w[\w-]*)*$/.test(value)),
+  (value) => typeof value === 'string' && /^\w[\w-]*(\/\w[\w-]*)*$/.test(value),
   'a subdirectory of specs/, such as "study"',
 ];
 
 const fields: { readonly [Field in keyof ModelEntry]-?: FieldCheck } = {
   name,
   module: name,
-  folder: subdirectory,
+  folder: optional(subdirectory),
   distinct: count,
   generated: count,
   depth: count,
   committed: flag,
   explored: flag,
   byName: flag,
+  quick: optional(flag),
+  sampled: optional(flag),
+  transcription: optional(name),
 };
 
 function readEntry(entry: unknown, index: number, file: string): ModelEntry {

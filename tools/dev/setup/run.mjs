@@ -50,20 +50,16 @@ function needsSolver(args) {
 }
 
 /**
- * Whether `conform` checks a model by default. The state limit admits at least one model of every TypeScript
- * specification. MCVoting exceeds the limit, but is Voting's main model. `byName` marks a model that is checked only on
- * request.
+ * Runs `synod check` on the named models. The default is the quick ones; `--all` selects every model with a committed TLC
+ * export. Here every formula must also be the same as its TLA+, whether or not a model confirms a difference.
  */
-const isQuick = ({ name, distinct, byName }) => name === 'MCVoting' || (distinct <= 4000 && !byName);
-
-/** Runs `synod check` on the named models. The default is the small models; `--all` selects every model with a committed TLC export. */
 async function conform(args) {
   await build('cli');
   const { models } = JSON.parse(readFileSync(join(root, 'specs/models.json'), 'utf8'));
-  const options = args.filter((argument) => argument !== '--all');
+  const options = ['--deny', 'different-formula', ...args.filter((argument) => argument !== '--all')];
   if (models.some(({ name }) => options.includes(name))) return runScript(cli, ['check', ...options]);
   const committed = models.filter((model) => model.committed);
-  const selected = committed.filter((model) => args.includes('--all') || isQuick(model));
+  const selected = committed.filter((model) => args.includes('--all') || model.quick);
   if (selected.length < committed.length)
     console.error(
       `synod: checking ${selected.length} of ${committed.length} models. To check all, run: npm run conform -- --all`,

@@ -9,5 +9,6 @@ export {
   differenceText,
   differenceTitle,
   type ExplainedDivergence,
+  formatDifference,
   type SideNames,
 } from './explain/format.js';

@@ -61,8 +61,16 @@ export async function verifyFreshness(
   }
 }
 
-/** Restricts a bundled model to traces of its own module and constants. */
-export function restrictToBundled(model: Model, { name, module }: ModelEntry): Model {
+/**
+ * Restricts a bundled model to traces of its own module and constants.
+ *
+ * @throws InputError for a sampled model
+ */
+export function restrictToBundled(model: Model, { name, module, sampled }: ModelEntry): Model {
+  if (sampled === true) {
+    const message = `${name} has only single steps from sampled states, and no behaviours; choose another model of ${module}`;
+    throw new InputError('options', message);
+  }
   declareImpliedActions(model.space, module);
   return withDeprecatedFields({
     ...model,

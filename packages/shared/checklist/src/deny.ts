@@ -32,6 +32,7 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'overridden-option',
   'separate-groups',
   'left-out',
+  'different-formula',
 ];
 
 /** Starts the name of a `dropped-value` check that is only suspicious. Unlike a flag, a name survives in stored reports. */

@@ -16,7 +16,7 @@ interface Units extends Record<CheckKind, string> {
   trace: 'events' | 'runs';
   transitions: 'requested steps' | 'runs';
   threshold: 'runs' | 'states';
-  comparison: 'states' | 'transitions' | 'exercises';
+  comparison: 'states' | 'transitions' | 'exercises' | 'definitions';
   decisions: 'events';
   action: 'requested steps';
   operator: 'states';

@@ -109,6 +109,11 @@ export const waivers = {
    * there.
    */
   'not-in-module': 'not compared, because only the TypeScript code defines it',
+  /**
+   * `check`: The code of a bundled definition is not shown to be [the same formula](verification.md#comparing-the-formulas)
+   * as its TLA+, but no model diverges. Make the two lines agree. `npm run conform` denies this waiver.
+   */
+  'different-formula': 'the code is not shown to be the same formula as its TLA+',
   /** `check`, `checkTranscription`: A module or a parameterized instance has no transcription. */
   'no-transcription': 'the module has no TypeScript transcription',
   /**

@@ -35,10 +35,20 @@ export function differenceText(
   colours: Colours,
   names: SideNames = defaultNames,
 ): string {
+  return formatDifference(explained, colours, names);
+}
+
+/** @param start what to call the first state of the path */
+export function formatDifference(
+  explained: ExplainedDivergence,
+  colours: Colours,
+  names: SideNames = defaultNames,
+  start = 'the initial state',
+): string {
   const { title, path, details } = sections(explained.divergence, names);
   return [
     colours.bold(title),
-    ...pathText(path),
+    ...pathText(path, start),
     ...details,
     ...(explained.abstractStep ? [`  ${explained.abstractStep.message}`] : []),
     ...explained.conjuncts.map((conjunct) => `  ${colours.bold('caused by:')} ${conjunctText(conjunct)}`),
@@ -202,13 +212,13 @@ function refinementSections(divergence: Extract<Divergence, { type: 'refinement'
   };
 }
 
-function pathText(path: Path | undefined): readonly string[] {
+function pathText(path: Path | undefined, start: string): readonly string[] {
   if (path === undefined) return [];
   const last = path.steps.at(-1)?.state ?? path.initial;
   const steps = path.steps.map(({ label }, index) => `    ${index + 1}. ${label.key}`);
   const head =
     steps.length === 0
-      ? ['  in the initial state']
+      ? [`  in ${start}`]
       : [`  after ${counted(steps.length, 'step')}:`, ...steps, '  in the state'];
   return [...head, ...stateText(last)];
 }

@@ -15,9 +15,13 @@ parentPort?.postMessage(await measureAction(workerData as GuardTask));
 
 async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]> {
   const module = (await import(task.module)) as Record<string, Specification | undefined>;
-  const specification = module[task.exportName];
-  if (specification === undefined)
+  const named = module[task.exportName];
+  if (named === undefined)
     throw new InputError('no-export', `${task.module} does not export ${task.exportName}`);
+  // A module with several next-state relations has a specification for each.
+  const hasAction = (other: Specification | undefined): boolean =>
+    other?.name === named.name && other.actions?.[task.action] !== undefined;
+  const specification = [named, ...Object.values(module)].find(hasAction) ?? named;
   const constants = Object.fromEntries(
     Object.entries(task.constants).map(([name, text]): [string, TlaValue] => [name, parseValue(text)]),
   );
@@ -45,7 +49,9 @@ function replay(system: TransitionSystem, behaviour: readonly (readonly string[]
   const matches = (expected: readonly string[]) => (state: unknown) =>
     system.decode(state).every((value, index) => key(value) === expected[index]);
   const [first = [], ...rest] = behaviour;
-  let state = [...system.init()].find(matches(first));
+  // A model can start in states that Init does not yield, as with `INIT Inv`.
+  let state =
+    [...system.init()].find(matches(first)) ?? system.encode?.(first.map((text) => parseValue(text)));
   for (const next of rest) {
     state = Array.from(system.next(state), (step) => step.state).find(matches(next));
   }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Checklist, Conclusion } from '@synod/checklist/internal';
 import { type EngineOperator, withSearchEngine } from '@synod/compiler';
 import { syntaxWarnings } from '@synod/compiler/internal';
-import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
+import type { Specification, StateGraph, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
 import { type FileReference, openSpecification, pathOf } from '@synod/state-space/node/internal';
 import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
@@ -38,6 +38,7 @@ import {
   type TranscriptionReport,
   transcriptionOptionKinds,
 } from './report.js';
+import { concludeThrown } from './thrown.js';
 
 /**
  * Checks that a TypeScript specification is equivalent to its TLA+ module on a bounded model. The module is compiled
@@ -58,18 +59,30 @@ export async function checkTranscription(
   return (await concludeTranscription(specification, module, options)).report;
 }
 
+/** The options that only the check of the bundled models sets. */
+interface BundledOptions {
+  /** The export of a sampled model. */
+  readonly sample?: StateGraph | undefined;
+  /** Whether an error in the TypeScript code is a divergence from `tlc`, instead of an error of the check. */
+  readonly failsOnError?: boolean;
+}
+
+type Outcome = { readonly report: TranscriptionReport; readonly conclusion: Conclusion };
+
 /** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
 export async function concludeTranscription(
   specification: Specification<unknown, unknown, Vocabulary>,
   module: FileReference,
-  options: TranscriptionOptions,
-): Promise<{ readonly report: TranscriptionReport; readonly conclusion: Conclusion }> {
+  options: TranscriptionOptions & BundledOptions,
+): Promise<Outcome> {
   const file = pathOf(module);
   const { name } = specification;
   try {
     const cfg = options.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(options.cfg);
     const result = await compare(specification, { ...options, file, cfg });
-    return { report: createReport(name, file, result), conclusion: result.conclusion };
+    return 'report' in result
+      ? result
+      : { report: createReport(name, file, result), conclusion: result.conclusion };
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
     const reason = error instanceof InputError ? formatError(error) : error.message;
@@ -80,8 +93,8 @@ export async function concludeTranscription(
 
 async function compare(
   specification: Specification<unknown, unknown, Vocabulary>,
-  options: TranscriptionOptions & { readonly file: string; readonly cfg: string },
-): Promise<ComparisonResult> {
+  options: TranscriptionOptions & BundledOptions & { readonly file: string; readonly cfg: string },
+): Promise<ComparisonResult | Outcome> {
   const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
   onProgress?.('compiling the specification');
   // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
@@ -107,9 +120,17 @@ async function compare(
   );
   const expected = tlc ?? compiled;
   const { size } = expected.graph;
-  const transcribed = attributeToTypeScript(() =>
-    exploreTypeScript(system, { expected: size, startsAnywhere: sides.startsAnywhere, onProgress }),
-  );
+  let transcribed: TypeScriptResult;
+  try {
+    transcribed = exploreTypeScript(system, {
+      expected: size,
+      startsAnywhere: sides.startsAnywhere,
+      onProgress,
+    });
+  } catch (error) {
+    if (options.failsOnError === true) return concludeThrown(error, system, expected.graph);
+    throw attributeToTypeScript(error);
+  }
   onProgress?.('comparing');
   const {
     divergences,
@@ -220,15 +241,11 @@ function exploreModule(
   return result;
 }
 
-/** Attributes evaluation errors to the TypeScript specification. */
-function attributeToTypeScript<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    if (!(error instanceof SynodError)) throw error;
-    const message = `cannot evaluate the TypeScript specification: ${error.message}`;
-    throw new InputError('transcription', message, {}, { cause: error });
-  }
+/** Attributes an evaluation error to the TypeScript specification. */
+function attributeToTypeScript(error: unknown): unknown {
+  if (!(error instanceof SynodError)) return error;
+  const message = `cannot evaluate the TypeScript specification: ${error.message}`;
+  return new InputError('transcription', message, {}, { cause: error });
 }
 
 /**

@@ -40,7 +40,7 @@ function planTranscribedExport(project: Project, { entry, system, hasTransitions
     module: entry.module,
     variables: system.variables,
     ...(system.nextName === undefined ? {} : { next: system.nextName }),
-    instances: hasTransitions ? instancesOf(system) : [],
+    instances: hasTransitions ? instancesOf(system, entry) : [],
     operators: signatures(system),
     expected: expectedCounts(entry),
   };
@@ -50,12 +50,14 @@ function expectedCounts({ distinct, generated, depth }: ModelEntry): ExportPlan[
   return { distinct, generated, depth };
 }
 
-function instancesOf({ actions }: TransitionSystem): ExportPlan['instances'] {
-  return actions.flatMap(({ name, definition, formals }) =>
+function instancesOf({ actions }: TransitionSystem, { sampled }: ModelEntry): ExportPlan['instances'] {
+  // Only the states of a sample have steps. Its module defines this predicate.
+  const guard = sampled === true ? 'IsSampled /\\ ' : '';
+  return actions.flatMap(({ name, definition = name, formals }) =>
     Array.from(product(formals.map(({ domain }) => domain)), (parameters) => ({
       action: name,
       parameters: parameters.map(key),
-      ...(definition === undefined ? {} : { formula: labelKey(definition, parameters) }),
+      formula: guard + labelKey(definition, parameters),
     })),
   );
 }

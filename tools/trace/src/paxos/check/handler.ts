@@ -14,11 +14,12 @@ import {
   keepArrayMethodsOutOfLine,
   raiseOptimisationThreshold,
 } from '../../checker/optimisation-threshold.js';
-import { publishResult } from '../../checker/reports/publish.js';
+import { publishResult, verdictCase } from '../../checker/reports/publish.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
-import { colours, wrapToTerminal } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { terminalProgress } from '../../terminal/progress.js';
+import { checkFormulas, concludeFormulas, type Formulas, formulasText } from './formulas.js';
 import {
   type CheckEvent,
   type CheckJob,
@@ -27,7 +28,7 @@ import {
   type Result,
   smallModelStates,
 } from './model.js';
-import { resultTable } from './table.js';
+import { printReport, type Report } from './report.js';
 
 /** The options of `synod check`. */
 export interface CheckOptions extends DenyOption {
@@ -39,8 +40,8 @@ export interface CheckOptions extends DenyOption {
 }
 
 /**
- * Runs `synod check [MODEL…]`, which compares the TypeScript transcriptions of the specifications with TLC's state
- * graphs. Prints one row per model, and every divergence.
+ * Runs `synod check [MODEL…]`, which compares the TypeScript transcriptions with their TLA+ as formulas, and then with
+ * TLC's state graphs.
  */
 export async function checkCommand(
   project: Project,
@@ -54,6 +55,11 @@ export async function checkCommand(
       !isOptIn && (hasCommittedGraph || options.tlc === true),
   );
   if (models.length === 0) throw new InputError('no-models', 'no models to check');
+  raiseOptimisationThreshold();
+  keepArrayMethodsOutOfLine();
+  const formulas = await checkFormulas(project, models);
+  if (formulas !== undefined && options.json !== true)
+    console.log(`${formulasText(formulas, colours(options.color))}\n`);
   const progress = terminalProgress();
   const cachedSides: Side[] = [];
   let results: readonly Result[];
@@ -72,9 +78,14 @@ export async function checkCommand(
   results = results.map((result) => ({ ...result, conclusion: denyWaivers(result.conclusion, options) }));
   const checklist = new Checklist();
   for (const result of results) checklist.include(result.conclusion, result.model);
+  if (formulas !== undefined)
+    checklist.include(denyWaivers(concludeFormulas(formulas, results), options), 'the formulas');
   const conclusion = checklist.conclude();
-  print(results, conclusion, options);
-  await publishResult('check', conclusion, options, { cases: () => junitCases(results) });
+  if (options.json === true) console.log(reportJson({ results, formulas, conclusion }));
+  else printReport({ results, formulas, conclusion }, colours(options.color));
+  await publishResult('check', conclusion, options, {
+    cases: () => [...formulaCases(formulas, results, options), ...junitCases(results)],
+  });
   return conclusion;
 }
 
@@ -93,8 +104,6 @@ async function checkModels(
   const check = async (entry: ModelEntry, run: typeof checkConformance): Promise<void> => {
     results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
-  raiseOptimisationThreshold();
-  keepArrayMethodsOutOfLine();
   if (options.runsTlc || models.every(({ distinct: stateCount }) => stateCount < smallModelStates)) {
     for (const entry of models) await check(entry, checkConformance);
   } else {
@@ -116,7 +125,7 @@ async function checkModels(
 }
 
 /** Formats the results as JSON. TLA+ values are in canonical text form. */
-function resultsJson(results: readonly Result[], overall: Conclusion): string {
+function reportJson({ results, formulas, conclusion: overall }: Report): string {
   const models = results.map(({ conclusion, compared, divergences, ...result }) => ({
     ...result,
     verdict: reportedVerdict(conclusion),
@@ -124,7 +133,7 @@ function resultsJson(results: readonly Result[], overall: Conclusion): string {
     ...compared,
     divergences: divergences.map(({ json }) => json),
   }));
-  return conclusionJson(overall, { models });
+  return conclusionJson(overall, { formulas, models });
 }
 
 const countPhrase = (number: number, subject: string): readonly string[] =>
@@ -140,48 +149,17 @@ function cacheNotice(cachedSides: readonly Side[]): string {
   return `synod: used cached results for ${subject} (unchanged since an earlier check); --fresh ignores the cache`;
 }
 
-function print(results: readonly Result[], conclusion: Conclusion, options: CheckOptions): void {
-  if (options.json === true) {
-    console.log(resultsJson(results, conclusion));
-    return;
-  }
-  for (const { model, reason, divergences } of results) {
-    if (reason !== undefined) console.error(`synod: ${model}: ${reason}`);
-    for (const { coloured } of divergences) console.log(`${coloured}\n`);
-  }
-  console.log(resultTable(results, colours(options.color)));
-  const unchecked = uncheckedByModel(results.filter(({ reason }) => reason === undefined));
-  if (unchecked.length > 0) console.log(`\n${wrapToTerminal(unchecked.join('\n'))}`);
-  const summary = summaryText(results, conclusion);
-  if (summary !== undefined) console.log(`\n${wrapToTerminal(summary)}`);
-}
-
-/** The `not checked` lines, each with the models to which it applies. */
-function uncheckedByModel(results: readonly Result[]): readonly string[] {
-  const modelsByLine = new Map<string, readonly string[]>();
-  for (const { model, conclusion } of results) {
-    for (const line of uncheckedLines(conclusion.unchecked))
-      modelsByLine.set(line, [...(modelsByLine.get(line) ?? []), model]);
-  }
-  return Array.from(modelsByLine, ([line, models]) => `${models.join(', ')}: ${line}`);
-}
-
-/** A plain-language summary, for readers who do not know what the columns mean. */
-function summaryText(results: readonly Result[], { verdict }: Conclusion): string | undefined {
-  if (verdict !== 'passed') {
-    const models = results
-      .filter(({ conclusion }) => conclusion.verdict === verdict)
-      .map(({ model }) => model);
-    const [singular, plural] =
-      verdict === 'violated' ? ['diverges', 'diverge'] : ['is inconclusive', 'are inconclusive'];
-    const subject = `${models.length} of ${counted(results.length, 'model')}`;
-    return `${subject} ${models.length === 1 ? singular : plural}: ${models.join(', ')}. The details are above.`;
-  }
-  // Count only the models with a TypeScript transcription (side `actual`). The others are listed as not checked.
-  const count = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
-  if (count === 0) return undefined;
-  const subject = count === 1 ? '1 model conforms' : `${count} models conform`;
-  return `${subject}: Synod's own TypeScript code has exactly the transitions that its specification allows, and TLC agrees.`;
+/** A case for the formulas, unless all are the same. */
+function formulaCases(
+  formulas: Formulas | undefined,
+  results: readonly Result[],
+  options: DenyOption,
+): readonly JunitCase[] {
+  if (formulas === undefined || (formulas.differences.length === 0 && formulas.reason === undefined))
+    return [];
+  const conclusion = denyWaivers(concludeFormulas(formulas, results), options);
+  const text = formulas.reason ?? formulasText(formulas, colours(false));
+  return [verdictCase('the formulas', conclusion, { text, place: formulas.differences[0]?.code })];
 }
 
 function junitCases(results: readonly Result[]): readonly JunitCase[] {
@@ -192,7 +170,7 @@ function junitCases(results: readonly Result[]): readonly JunitCase[] {
     ...(verdict === 'violated'
       ? {
           failure: {
-            message: counted(divergences.length, 'divergence'),
+            message: reason ?? counted(divergences.length, 'divergence'),
             text: divergences.map(({ text }) => text).join('\n\n'),
           },
         }

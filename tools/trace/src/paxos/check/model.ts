@@ -17,24 +17,24 @@ import {
   unpackSideResult,
   type Verdict,
 } from '@synod/conformance/internal';
-import { differenceText, type ExplainedDivergence, type SideNames } from '@synod/conformance/text';
+import type { ExplainedDivergence, SideNames } from '@synod/conformance/text';
 import {
   folderOf,
   isTranscribed,
+  type Model,
   type ModelEntry,
   openModel,
   type Project,
-  transcriptionOf,
 } from '@synod/models/internal';
 import { formatError, InputError, SynodError } from '@synod/tla';
 import { type CacheableSide, cachePath, readCache, writeCache } from '../../checker/open/cache.js';
 import { assertStateCounts, committedSource, exportWithTlc } from '../../checker/open/tlc-export.js';
-import { colours } from '../../terminal/display.js';
-import { divergenceJson } from '../../terminal/divergence-json.js';
+import { type Finding, toFinding } from './finding.js';
 
 /** The result of checking one model. It is plain data, so it can be sent between threads. */
 export interface Result {
   readonly model: string;
+  readonly module: string;
   readonly seconds: number;
   readonly conclusion: Conclusion;
   /** The error that ended the check. */
@@ -43,12 +43,7 @@ export interface Result {
   readonly note?: string;
   /** What was compared. Undefined if the check was inconclusive. */
   readonly compared?: Omit<Verdict, 'conforms' | 'divergences'>;
-  /** Each divergence as plain text, coloured text and JSON. */
-  readonly divergences: readonly {
-    readonly text: string;
-    readonly coloured: string;
-    readonly json: unknown;
-  }[];
+  readonly divergences: readonly Finding[];
 }
 
 export interface CheckJobOptions {
@@ -85,23 +80,20 @@ const minCachedStates = 300;
 export async function checkConformance(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Result> {
   const { entry, color } = job;
   const start = performance.now();
-  const common = (): Pick<Result, 'model' | 'seconds'> => ({
+  const common = (): Pick<Result, 'model' | 'module' | 'seconds'> => ({
     model: entry.name,
+    module: entry.module,
     seconds: (performance.now() - start) / 1000,
   });
   try {
     // Report an invalid cfg file before reporting that it has changed since the export.
-    if (isTranscribed(entry)) await openModel(job.project, entry);
+    const model = isTranscribed(entry) ? await openModel(job.project, entry) : undefined;
     const tlc = await loadTlcResult(job, onEvent);
-    const { differences, names, ...comparison } = await (isTranscribed(entry)
-      ? checkWithTypeScript
-      : checkCompiledOnly)(job, tlc, onEvent);
+    const { differences, names, ...comparison } = await (model === undefined
+      ? checkCompiledOnly(job, tlc, onEvent)
+      : checkWithTypeScript(job, model, tlc, onEvent));
     if (job.runsTlc && comparison.conclusion.verdict === 'passed') assertStateCounts(entry, tlc.counts);
-    const divergences = differences.map((explained) => {
-      const text = (useColor: boolean): string =>
-        `${entry.name}: ${differenceText(explained, colours(useColor), names)}`;
-      return { text: text(false), coloured: text(color), json: divergenceJson(explained) };
-    });
+    const divergences = differences.map((explained) => toFinding(explained, entry, { color, names }));
     return { ...common(), ...comparison, divergences };
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
@@ -148,7 +140,7 @@ async function computeCached<F, P extends PackedSideResult>(
 }
 
 /** The result of comparing the sides of a model. */
-interface Comparison extends Omit<Result, 'model' | 'seconds' | 'divergences'> {
+interface Comparison extends Omit<Result, 'model' | 'module' | 'seconds' | 'divergences'> {
   readonly differences: readonly ExplainedDivergence[];
   /** The names of the sides, if they differ from the defaults. */
   readonly names?: SideNames;
@@ -159,12 +151,14 @@ const modelFile = ({ project, entry }: CheckJob, extension: string): string =>
 
 async function checkWithTypeScript(
   job: CheckJob,
+  { entry, transcription: { specification, url } }: Model,
   tlc: TlcResult,
   onEvent: (event: CheckEvent) => void,
 ): Promise<Comparison> {
-  const { specification, url } = transcriptionOf(job.entry.module);
   const { report, conclusion } = await concludeTranscription(specification, modelFile(job, 'tla'), {
     source: url,
+    sample: entry.sampled === true ? tlc.graph : undefined,
+    failsOnError: true,
     tlc,
     keep: (system, compute) =>
       computeCached(
