@@ -6,12 +6,13 @@ import {
   evaluateOperators,
   operatorTable,
   type Path,
+  restrictToSample,
   type StepDivergence,
   signatures,
   stateValues,
   type TlcExport,
 } from '@synod/conformance/internal';
-import { transcriptionOf } from '@synod/models/internal';
+import { specificationsOf, transcriptionOf } from '@synod/models/internal';
 import { shortestPaths, type TransitionSystem } from '@synod/spec';
 import { key, SynodError } from '@synod/tla';
 import { notEvaluatedError, rethrowUnlessFromMutant } from './errors.js';
@@ -21,11 +22,12 @@ import type { Mutant } from './mutant.js';
 import type { Reach } from './reach.js';
 import { loadSpecification, type MutatedTree } from './tree.js';
 
-/** How a model killed a mutant: the first divergence between the mutated code and TLC's results. */
+/** How a mutant was killed: its first divergence from TLC's results, or its first difference from the TLA+. */
 export interface Kill {
+  /** The model or, for the kind `formula`, the module. */
   readonly model: string;
-  /** The kind of divergence, or `error` if loading or checking the mutated code throws. */
-  readonly kind: Divergence['type'] | 'error';
+  /** The kind of divergence, `error` if the mutated code throws, or `formula` if only the formulas differ. */
+  readonly kind: Divergence['type'] | 'error' | 'formula';
   /** What diverges: an action with its parameters, an operator, an invariant or a refinement. For an error, the message. */
   readonly what: string;
   /** Set if only one side, TLC or the mutated code, produces the diverging transition or initial state. */
@@ -35,8 +37,15 @@ export interface Kill {
   readonly state?: { readonly [variable: string]: string };
   /** The number of states or transitions that diverge in this way. */
   readonly count?: number;
-  /** The conjuncts that explain the divergence. */
+  /** The conjuncts that explain the divergence, or the two lines that differ. */
   readonly decides: readonly Pick<Conjunct, 'text' | 'file' | 'line'>[];
+}
+
+export interface MutationModel {
+  readonly hosted: HostedModel;
+  /** The name under which its package exports the model's specification. */
+  readonly exportName: string;
+  readonly isSampled: boolean;
 }
 
 /**
@@ -45,19 +54,20 @@ export interface Kill {
  * cannot affect are skipped.
  */
 export async function checkMutantOnModel(
-  model: HostedModel,
+  { hosted: model, exportName, isSampled }: MutationModel,
   mutant: Mutant,
   tree: MutatedTree,
 ): Promise<Kill | undefined> {
-  const specification = await loadSpecification(tree, model.module);
+  const specification = await loadSpecification(tree, model.module, exportName);
   let mutated: MutatedModel | undefined;
   let divergence: Divergence | undefined;
   try {
     mutated = await model.open(specification, tree.urlOf(model.module));
-    divergence = firstDivergence(mutated.system, model, mutant);
+    const system = isSampled ? restrictToSample(mutated.system, model.expected.graph) : mutated.system;
+    divergence = firstDivergence(system, model, mutant);
   } catch (error) {
     rethrowUnlessFromMutant(error);
-    if (mutated === undefined) await assertLoadsUnmutated(model);
+    if (mutated === undefined) await assertLoadsUnmutated(model, exportName);
     return { model: model.name, kind: 'error', what: (error as Error).message, decides: [] };
   }
   if (divergence === undefined) return undefined;
@@ -70,10 +80,10 @@ export async function checkMutantOnModel(
 }
 
 /** Throws unless the model loads without the mutant. Only then does a failure to load it count as a kill. */
-async function assertLoadsUnmutated(model: HostedModel): Promise<void> {
+async function assertLoadsUnmutated(model: HostedModel, exportName: string): Promise<void> {
   const { specification, url } = transcriptionOf(model.module);
   try {
-    await model.open(specification, url);
+    await model.open(specificationsOf(model.module)[exportName] ?? specification, url);
   } catch (error) {
     throw notEvaluatedError(`cannot load ${model.name}, even without the mutant`, error);
   }
@@ -90,10 +100,12 @@ function firstDivergence(
     const isExtended = mutationModels.some((model) => model.name === name && model.module === mutatedModule);
     return firstOperatorDivergence(system, expected, impact, isExtended ? mutatedModule : system.name);
   }
+  // Every module has one initial state. A model with more does not start in Init, so it refines only step by step.
+  const options = { startsAnywhere: expected.graph.initial.length > 1 };
   const withoutOperators = restricted(system, () => false);
-  const verdict = check(withoutOperators, restrictedExport(expected, withoutOperators));
+  const verdict = check(withoutOperators, restrictedExport(expected, withoutOperators), options);
   if (!verdict.conforms || impact.what === 'constants') return verdict.divergences[0];
-  return check(system, expected).divergences[0];
+  return check(system, expected, options).divergences[0];
 }
 
 /**

@@ -1,51 +1,55 @@
-import { checkMutantOnModel, type Kill } from './check-model.js';
-import { type HostedModel } from './host.js';
+import type { CheckFormula } from './check-formula.js';
+import { checkMutantOnModel, type Kill, type MutationModel } from './check-model.js';
 import type { Mutant } from './mutant.js';
 import { withMutatedTree } from './tree.js';
-import { witnessDifference } from './witnesses/evaluate.js';
-import type { UnitTests } from './witnesses/unit-tests.js';
-import type { Difference, StateWitness, TestWitness } from './witnesses/witness.js';
+import type { Difference } from './witness.js';
 
 /** A job for a worker: test one mutant. */
 export interface Task {
   readonly mutant: Mutant;
   /** The names of the models to run it against. */
   readonly models: readonly string[];
-  /** A test case that distinguishes the mutant from the original. It is evaluated if no model kills the mutant. */
-  readonly witness?: StateWitness | TestWitness | undefined;
-  /** A second mutant that is applied to both the original and the mutated code before the witness is evaluated. */
-  readonly baseMutant?: Mutant | undefined;
+  /** Whether the mutated code transcribes a definition, so that it has a formula to be compared with. */
+  readonly hasFormula: boolean;
+  /** Whether a witness says why no model can kill the mutant. */
+  readonly hasWitness: boolean;
 }
 
 export type Verdict =
-  /** A model kills the mutant. */
+  /** A model kills the mutant or, if none has to, the comparison of formulas does. */
   | { readonly type: 'caught'; readonly by: Kill }
-  /** No model kills the mutant, but its witness does. Despite the name, it need not be an equivalent mutant. */
+  /** The mutant changes nothing: it is the same formula as the TLA+, and its witness says why. */
   | ({ readonly type: 'equivalent' } & Difference)
-  /** Neither a model nor a witness distinguishes the mutant. */
-  | { readonly type: 'survived' }
+  /** A check that must kill the mutant does not. If the other one does, `missedBy` names the check with the gap. */
+  | { readonly type: 'survived'; readonly missedBy?: 'models' | 'formulas' }
   /** A model kills the mutant, so its witness is unnecessary. */
   | { readonly type: 'stale'; readonly by: Kill };
 
-/** Loads a model by name. */
-export type LoadModel = (name: string) => Promise<HostedModel>;
+export interface Checks {
+  readonly loadModel: (name: string) => Promise<MutationModel>;
+  readonly checkFormula: CheckFormula;
+}
 
-/** Tests a mutant on its models until one kills it, and then on its witness. */
-export function evaluateMutant(
-  { mutant, models: names, witness, baseMutant }: Task,
-  loadModel: LoadModel,
-  tests: UnitTests,
-  scratch?: string,
-): Promise<Verdict> {
-  return withMutatedTree([mutant], scratch, async (tree): Promise<Verdict> => {
-    for (const name of names) {
-      const kill = await checkMutantOnModel(await loadModel(name), mutant, tree);
-      if (kill !== undefined) return { type: witness === undefined ? 'caught' : 'stale', by: kill };
+/** Tests a mutant with both halves of `synod check`, so that neither can hide a gap in the other. */
+export async function evaluateMutant(task: Task, checks: Checks, scratch: string): Promise<Verdict> {
+  const { mutant, hasFormula, hasWitness } = task;
+  const byModel = await withMutatedTree([mutant], scratch, async (tree) => {
+    for (const name of task.models) {
+      const kill = await checkMutantOnModel(await checks.loadModel(name), mutant, tree);
+      if (kill !== undefined) return kill;
     }
-    if (witness === undefined) return { type: 'survived' };
-    const difference = await ('call' in witness
-      ? witnessDifference(witness, mutant, baseMutant, scratch)
-      : tests(witness.file, mutant, tree, baseMutant));
-    return difference === undefined ? { type: 'survived' } : { type: 'equivalent', ...difference };
+    return undefined;
   });
+  const byFormula = hasFormula ? await checks.checkFormula(mutant) : undefined;
+  if (byModel !== undefined) {
+    if (hasFormula && byFormula === undefined) return { type: 'survived', missedBy: 'formulas' };
+    return { type: hasWitness ? 'stale' : 'caught', by: byModel };
+  }
+  if (byFormula !== undefined) {
+    const needsModel = mutant.reach.what === 'steps' && !hasWitness;
+    return needsModel ? { type: 'survived', missedBy: 'models' } : { type: 'caught', by: byFormula };
+  }
+  // Without a stated reason, "the same formula" could be the very gap that this command looks for.
+  if (!hasFormula || !hasWitness) return { type: 'survived' };
+  return { type: 'equivalent', test: mutant.definition, specified: mutant.original, damaged: mutant.mutated };
 }

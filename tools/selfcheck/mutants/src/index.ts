@@ -33,5 +33,5 @@ export {
   type RunOptions,
   runMutants,
 } from './run.js';
-export { witnesses } from './witnesses/index.js';
-export type { Difference, StateWitness, TestWitness, Witness } from './witnesses/witness.js';
+export type { Difference, StateWitness, TestWitness, Witness } from './witness.js';
+export { witnesses } from './witnesses.js';

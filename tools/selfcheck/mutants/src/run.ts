@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { transcriptions } from '@synod/models/internal';
+import { openProject, type Project, transcriptions } from '@synod/models/internal';
 import type { Specification } from '@synod/spec';
 import { SynodError } from '@synod/tla';
 import { type JobPool, jobPool } from '@synod/tla/node';
@@ -9,7 +9,7 @@ import { moduleOf } from './compiled-source.js';
 import type { Task, Verdict } from './evaluate.js';
 import { mutationModels } from './models.js';
 import type { Mutant } from './mutant.js';
-import { type StateWitness, type TestWitness, type Witness, withTestFile } from './witnesses/witness.js';
+import { completeWitness, type StateWitness, type TestWitness, type Witness } from './witness.js';
 import type { WorkerData } from './worker.js';
 
 /** The verdict on a mutant, or `undecided` if it timed out or could not be evaluated. */
@@ -19,7 +19,7 @@ export type Outcome = Verdict | { readonly type: 'undecided'; readonly reason: s
 export interface Result {
   readonly mutant: Mutant;
   readonly outcome: Outcome;
-  /** A test case that distinguishes the mutant from the original, for a mutant that no model kills. */
+  /** Why no model can kill the mutant. */
   readonly witness?: Witness;
 }
 
@@ -59,14 +59,15 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   const witnessOf = new Map(
     options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
   );
-  const byId = new Map(options.all.map((mutant) => [mutant.id, mutant]));
-  // `beneath` is the id of a base mutant, which is applied to both the original and the mutated code.
-  const baseMutantOf = ({ beneath }: StateWitness | TestWitness): Mutant | undefined =>
-    beneath === undefined ? undefined : byId.get(beneath);
-  const tasks = options.mutants.map((mutant): Task => {
-    const witness = witnessOf.get(mutant.id);
-    return { mutant, models: modelsFor(mutant), witness, baseMutant: witness && baseMutantOf(witness) };
-  });
+  const project = await openProject(options.project);
+  const tasks = options.mutants.map(
+    (mutant): Task => ({
+      mutant,
+      models: modelsFor(mutant, project),
+      hasFormula: mutant.file !== inductiveModel.file,
+      hasWitness: witnessOf.has(mutant.id),
+    }),
+  );
 
   // Remove the whole directory at the end, because a terminated worker leaves its copies behind.
   const scratch = await mkdtemp(join(tmpdir(), 'synod-mutants-'));
@@ -80,12 +81,13 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   });
   let done = 0;
   const evaluate = async (task: Task): Promise<Result> => {
-    const { mutant, witness } = task;
+    const { mutant } = task;
+    const witness = witnessOf.get(mutant.id);
     const outcome = await outcomeOf(task, pool);
     const result = {
       mutant,
       outcome,
-      ...(witness && { witness: completeWitness(witness, mutant, outcome) }),
+      ...(witness && { witness: completeWitness(witness, mutant.definition) }),
     };
     options.onResult?.(result, ++done);
     return result;
@@ -94,32 +96,19 @@ export async function runMutants(options: RunOptions): Promise<Report> {
     await pool.end();
     await rm(scratch, { recursive: true, force: true });
   });
+  const ids = new Set(options.all.map(({ id }) => id));
   const referencedIds = options.witnesses.flatMap(({ mutants, beneath }) => [
     ...mutants,
     ...(beneath ? [beneath] : []),
   ]);
   return {
     results,
-    unknown: referencedIds.filter((id) => !byId.has(id)),
+    unknown: referencedIds.filter((id) => !ids.has(id)),
     seconds: (performance.now() - start) / 1000,
   };
 }
 
-/** Converts either kind of caller-supplied witness to a `Witness`, by filling in the missing fields. */
-function completeWitness(witness: StateWitness | TestWitness, mutant: Mutant, outcome: Outcome): Witness {
-  if ('call' in witness) return withTestFile(witness);
-  const [module = '', call = ''] = mutant.definition.split('!');
-  const file = `packages/${mutant.transcription}/src/${witness.file}`;
-  return {
-    ...witness,
-    module,
-    call,
-    constants: {},
-    ...(outcome.type === 'equivalent' && { test: { file, title: outcome.test } }),
-  };
-}
-
-const undecidedCodes: ReadonlySet<string> = new Set(['job-timeout', 'needs-clone', 'not-evaluated']);
+const undecidedCodes: ReadonlySet<string> = new Set(['job-timeout', 'not-evaluated']);
 
 async function outcomeOf(task: Task, pool: JobPool<Task, Verdict>): Promise<Outcome> {
   try {
@@ -140,16 +129,17 @@ export function exitCode({ results, unknown }: Report): 0 | 1 | 2 {
   return failing.length > 0 ? 2 : 0;
 }
 
-/** The only model whose initial states are enumerated by a separate file. */
+/** The only model whose initial states are enumerated by a separate file, which transcribes no definition. */
 const inductiveModel = { file: 'type-correct.js', model: 'MCVotingInductive' };
 
-/** The models that can kill a mutant: those of its module and of the modules that refine it. */
-function modelsFor(mutant: Pick<Mutant, 'transcription' | 'file'>): readonly string[] {
+/** The models that can kill a mutant: those of its module and of the modules that refine it, if the project has them. */
+function modelsFor(mutant: Pick<Mutant, 'transcription' | 'file'>, { models }: Project): readonly string[] {
   if (mutant.file === inductiveModel.file) return [inductiveModel.model];
   const mutatedModule = moduleOf(mutant);
   const refining = transcriptions.filter(({ specification }) => refines(specification, mutatedModule));
   const modules = new Set(refining.map(({ specification }) => specification.name));
-  return mutationModels.filter(({ module }) => modules.has(module)).map(({ name }) => name);
+  const names = mutationModels.filter(({ module }) => modules.has(module)).map(({ name }) => name);
+  return names.filter((name) => models.some((model) => model.name === name));
 }
 
 /**

@@ -49,11 +49,6 @@ export async function createMutatedTree(
   };
 }
 
-/** A mutant that changes nothing, for a control run on copies of the same packages. */
-export function identityMutant(mutant: Mutant): Mutant {
-  return { ...mutant, change: { ...mutant.change, text: mutant.change.before } };
-}
-
 /** Creates a mutated copy, passes it to `use`, and removes it afterwards. */
 export async function withMutatedTree<T>(
   mutants: readonly Mutant[],
@@ -72,7 +67,7 @@ export async function withMutatedTree<T>(
 export async function loadSpecification(
   tree: MutatedTree,
   module: string,
-  name: string = module,
+  name: string,
 ): Promise<Specification> {
   const exported = (await importCopy(tree.urlOf(module), module)) as Record<
     string,
@@ -84,7 +79,7 @@ export async function loadSpecification(
 }
 
 /** @throws InputError `not-evaluated` if the file cannot be imported */
-export async function importCopy(url: string, name: string): Promise<unknown> {
+async function importCopy(url: string, name: string): Promise<unknown> {
   try {
     return await import(url);
   } catch (error) {

@@ -1,9 +1,11 @@
 import { workerData } from 'node:worker_threads';
+import { openProject } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { serveJobs } from '@synod/tla/node';
+import { createFormulaCheck } from './check-formula.js';
+import type { MutationModel } from './check-model.js';
 import { evaluateMutant, type Task, type Verdict } from './evaluate.js';
 import type { Host, HostedModel } from './host.js';
-import { createUnitTestRunner } from './witnesses/unit-tests.js';
 
 /** The startup data of a worker thread. */
 export interface WorkerData {
@@ -14,21 +16,23 @@ export interface WorkerData {
   readonly scratch: string;
 }
 
-const { host: url, project, scratch } = workerData as WorkerData;
+const { host: url, project: dir, scratch } = workerData as WorkerData;
 const { host } = (await import(url)) as { host: Host };
-const tests = createUnitTestRunner(scratch);
-const modelCache = new Map<string, Promise<HostedModel>>();
+const project = await openProject(dir);
+const checkFormula = createFormulaCheck(project);
+const modelCache = new Map<string, HostedModel>();
 
 /** Loads each model once, and only when a mutant needs it. */
-function loadModel(name: string): Promise<HostedModel> {
-  const model = modelCache.get(name) ?? host.model(project, name);
-  modelCache.set(name, model);
-  return model;
+async function loadModel(name: string): Promise<MutationModel> {
+  const hosted = modelCache.get(name) ?? (await host.model(dir, name));
+  modelCache.set(name, hosted);
+  const entry = project.models.find((model) => model.name === name);
+  return { hosted, exportName: entry?.transcription ?? hosted.module, isSampled: entry?.sampled === true };
 }
 
 serveJobs<Task, Verdict>(async (task) => {
   try {
-    return await evaluateMutant(task, loadModel, tests, scratch);
+    return await evaluateMutant(task, { loadModel, checkFormula }, scratch);
   } catch (error) {
     // An internal error must never be reported as a verdict.
     if (error instanceof InputError) throw error;

@@ -102,23 +102,20 @@ export function mutantText(result: Result, paint: Colours): string {
   return [`${paint.bold(id)}  ${location}`, ...outcomeText(result, paint)].join('\n');
 }
 
-/** A witness is a constructed state or a test that kills a mutant which no bounded model detects. */
+const gaps = { models: "TLC's states do not show it", formulas: 'it is taken for the same formula' };
+
 function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): readonly string[] {
   switch (outcome.type) {
     case 'caught':
-      return killText(outcome.by);
-    case 'equivalent': {
-      const { call, why: rationale, test } = witness ?? { call: '', why: '', test: undefined };
-      return [
-        `  survives every model: ${rationale}`,
-        `  killed by ${call} in a witness state: expected ${truncate(outcome.specified)}, got ${truncate(outcome.damaged)}`,
-        ...(test === undefined ? [] : [`  test: ${test.title} (${test.file})`]),
-      ];
-    }
+      return [...killText(outcome.by), ...(witness ? [`  changes no reachable step: ${witness.why}`] : [])];
+    case 'equivalent':
+      return [`  changes nothing: ${witness?.why}`];
     case 'stale':
       return [`  ${paint.red('killed by a model')}, so its witness is obsolete:`, ...killText(outcome.by)];
-    case 'survived':
-      return [`  ${paint.red('survived')}: ${mutant.original} → ${mutant.mutated}`];
+    case 'survived': {
+      const gap = outcome.missedBy === undefined ? '' : ` (${gaps[outcome.missedBy]})`;
+      return [`  ${paint.red('survived')}${gap}: ${mutant.original} → ${mutant.mutated}`];
+    }
     case 'undecided':
       return [`  ${paint.yellow('inconclusive')}: ${outcome.reason}`];
   }
@@ -133,7 +130,9 @@ function killText(kill: Kill): readonly string[] {
   return [
     `  ${model}: ${kind} ${subject}${side}${depthNote}`,
     ...(values.length === 0 ? [] : [`  state: ${truncate(values.join(', '))}`]),
-    ...conjuncts.map(({ text, file, line }) => `  conjunct: ${text} (${file}:${line})`),
+    ...conjuncts.map(
+      ({ text, file, line }) => `  ${kind === 'formula' ? 'line' : 'conjunct'}: ${text} (${file}:${line})`,
+    ),
   ];
 }
 
@@ -159,7 +158,7 @@ function killedBy({ outcome }: Result): string {
     case 'caught':
       return `${outcome.by.model}, ${outcome.by.kind}`;
     case 'equivalent':
-      return 'witness only';
+      return 'nothing (equivalent)';
     case 'stale':
       return 'a model (obsolete witness)';
     case 'survived':

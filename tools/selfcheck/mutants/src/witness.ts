@@ -1,20 +1,17 @@
-/** A witness: evidence that mutants which no bounded model detects are not equivalent to the original code. */
+/**
+ * A witness: the reason why no bounded model can kill some mutants. Only `why` and `mutants` are read. The other fields
+ * of its subtypes describe a test case for the reader, and are returned as they were given.
+ */
 interface WitnessBase {
   /** Why no model detects the mutants. */
   readonly why: string;
-  /**
-   * The id of a base mutant, which is applied to both the original and the mutated code. A mutated theorem, for
-   * example, differs from the original only if a definition that it depends on is broken too.
-   */
+  /** The id of a second mutant, without which these change no result. */
   readonly beneath?: string;
   /** The ids of the mutants. */
   readonly mutants: readonly string[];
 }
 
-/**
- * A call whose result the mutants change. It is evaluated in an unreachable state, or with constants that no model
- * uses. Values are written in TLA+ syntax.
- */
+/** A witness with a call whose result the mutants change. Values are written in TLA+ syntax. */
 export interface StateWitness extends WitnessBase {
   /** The name of a transcribed TLA+ module. */
   readonly module: string;
@@ -31,28 +28,35 @@ export interface StateWitness extends WitnessBase {
   readonly call: string;
 }
 
-/** A test file that kills the mutants. It runs only in a checkout, because the published package has no tests. */
+/** A witness with a test file that kills the mutants. */
 export interface TestWitness extends WitnessBase {
   /** The test file, relative to the `src` of the mutated package. */
   readonly file: string;
 }
 
-/** A witness with both a call to evaluate and the file of the corresponding unit tests. */
+/** A witness with both a call and the file of the corresponding unit tests. */
 export interface Witness extends StateWitness {
   /** The test file, relative to the `src` of the mutated package. */
   readonly file: string;
 }
 
-/** A result that a mutant changes. */
+/** How an equivalent mutant differs from the original. */
 export interface Difference {
-  /** The title of the unit test, or else the witness's call. */
+  /** The mutated definition. */
   readonly test: string;
-  /** The result without the mutant. */
+  /** The original expression. */
   readonly specified: string;
-  /** The result with the mutant. */
+  /** The mutated expression. */
   readonly damaged: string;
 }
 
-export function withTestFile(witness: StateWitness): Witness {
-  return { ...witness, file: witness.file ?? witness.test?.file.replace(/^.*?\/src\//, '') ?? '' };
+/**
+ * Fills in the fields that a witness leaves out.
+ *
+ * @param mutant the id or the definition of one of its mutants
+ */
+export function completeWitness(witness: WitnessBase & Partial<StateWitness>, mutant: string): Witness {
+  const [module = '', call = ''] = mutant.split(/[!:]/);
+  const file = witness.test?.file.replace(/^.*?\/src\//, '') ?? '';
+  return { module, call, constants: {}, ...witness, file: witness.file ?? file };
 }
