@@ -1,21 +1,16 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Module, Modules } from '@synod/compiler';
+import type { Module, Modules, Unit } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
-import {
-  type Project,
-  specificationsOf,
-  transcribedModules,
-  transcriptionOf,
-  transcriptions,
-} from '@synod/models/internal';
-import type { Specification } from '@synod/spec';
+import { type Project, specificationsOf, transcriptionOf, transcriptions } from '@synod/models/internal';
 import { createLoader, type Exports, type Overlay } from './code/files.js';
 import { expectKind, type ObjectValue } from './code/value.js';
 import { explain, type Outcome } from './explain.js';
 import { formulaKey } from './formula/normalise.js';
 import { type Origin, Refusal } from './formula/term.js';
-import { type Obligation, Obligations } from './obligations.js';
+import { declarationObligations } from './obligations/declarations.js';
+import { definitionObligations } from './obligations/definitions.js';
+import { type Obligation, readSubject } from './obligations/subject.js';
 import type { FormulaDifference } from './quote.js';
 import { originOf, TlaTranslator } from './tla.js';
 
@@ -26,18 +21,6 @@ export interface FormulaComparison {
   readonly different: readonly string[];
   /** Each differing line of the code once, in the order of the definitions. It is empty only if `different` is. */
   readonly differences: readonly FormulaDifference[];
-}
-
-/** The transcribed modules among the given ones, and all that they refine. Each follows those that it refines. */
-export function modulesUnder(modules: readonly string[]): readonly string[] {
-  const refined = ({ name, refinements }: Specification): readonly string[] => [
-    name,
-    ...refinements.flatMap(({ above }) => refined(above)),
-  ];
-  const reached = transcriptions.flatMap(({ specification }) =>
-    modules.includes(specification.name) ? refined(specification) : [],
-  );
-  return transcribedModules.filter((name) => reached.includes(name));
 }
 
 /**
@@ -75,57 +58,52 @@ function compareModule(
     Object.keys(specificationsOf(name)).map((table) =>
       expectKind('object', load(filesOf(name).entryPoint)(table), inCode),
     );
-  const outcome = (name: string, spec: Origin, result: Outcome['result'], isSame = false): Outcome => ({
-    name,
-    isSame,
-    result,
-    modules,
-    origins: { code: inCode, spec },
-  });
-  const attempt = (name: string, spec: Origin, work: () => readonly Outcome[]): readonly Outcome[] => {
-    try {
-      return work();
-    } catch (error) {
-      // A recursive function overflows the stack, and a file can be missing.
-      if (!(error instanceof Refusal || error instanceof RangeError || 'code' in Object(error))) throw error;
-      return [outcome(name, spec, error as Error)];
-    }
-  };
-  const discharge = (
-    name: string,
-    spec: Origin,
-    obligations: () => readonly Obligation[],
-  ): readonly Outcome[] =>
-    attempt(name, spec, () =>
-      obligations().flatMap((obligation) =>
-        attempt(name, spec, () => {
-          const terms = obligation();
-          return [outcome(name, spec, terms, formulaKey(terms[0]) === formulaKey(terms[1]))];
-        }),
-      ),
-    );
   const compareTable = (table: ObjectValue): readonly Outcome[] => {
-    const obligations = new Obligations({
-      module: module.name,
-      tla,
-      table,
-      exports: load(definitions),
-      tablesOf,
-      header,
-    });
-    // Last to first, so that a definition which the table does not list gets the shapes of its parameters from a use.
-    const results = tla
-      .unitsOf(module.name)
-      .toReversed()
-      .map((unit) => {
-        if (!('name' in unit) || unit.name === undefined) return [];
-        const { name } = unit;
-        const subject = module.units.includes(unit) ? `${module.name}!${name}` : module.name;
-        return discharge(subject, originOf(unit), () => obligations.of(unit, name));
-      });
-    return [...results.toReversed().flat(), ...discharge(module.name, header, () => obligations.ofModule())];
+    const exports = load(definitions);
+    const subject = readSubject({ module: module.name, tla, header, exports, tablesOf }, table);
+    const compareUnit = (unit: Unit): readonly Outcome[] => {
+      if (!('name' in unit) || unit.name === undefined) return [];
+      const { name } = unit;
+      const own = exports(name);
+      const origins = {
+        code: (own?.kind === 'function' ? own.at : undefined) ?? subject.at,
+        spec: originOf(unit),
+      };
+      const shownName = module.units.includes(unit) ? `${module.name}!${name}` : module.name;
+      return discharge({ name: shownName, modules, origins }, () =>
+        definitionObligations(subject, unit, name),
+      );
+    };
+    // Last to first, so that the uses of a definition are known when it is compared.
+    const outcomes = tla.unitsOf(module.name).toReversed().map(compareUnit).toReversed().flat();
+    const whole = { name: module.name, modules, origins: { code: subject.at, spec: header } };
+    return [...outcomes, ...discharge(whole, () => declarationObligations(subject))];
   };
-  return attempt(module.name, header, () => tablesOf(module.name).flatMap(compareTable));
+  const place = { name: module.name, modules, origins: { code: inCode, spec: header } };
+  return attempt(place, () => tablesOf(module.name).flatMap(compareTable));
+}
+
+type Place = Omit<Outcome, 'isSame' | 'result'>;
+
+function discharge(place: Place, obligations: () => readonly Obligation[]): readonly Outcome[] {
+  const compare = (obligation: Obligation): readonly Outcome[] => {
+    const [code, spec] = obligation();
+    return [{ ...place, result: [code, spec], isSame: formulaKey(code) === formulaKey(spec) }];
+  };
+  return attempt(place, () =>
+    obligations().flatMap((obligation) => attempt(place, () => compare(obligation))),
+  );
+}
+
+/** What cannot be translated is not the same. */
+function attempt(place: Place, work: () => readonly Outcome[]): readonly Outcome[] {
+  try {
+    return work();
+  } catch (error) {
+    // A recursive function overflows the stack, and a file can be missing.
+    if (!(error instanceof Refusal || error instanceof RangeError || 'code' in Object(error))) throw error;
+    return [{ ...place, result: error as Error, isSame: false }];
+  }
 }
 
 /** The compiled entry point of a module's package, and the file that exports its definitions. */

@@ -3,7 +3,7 @@ import type { Modules } from '@synod/compiler';
 import { outliner } from './formula/normalise.js';
 import { operands, Refusal, type Term } from './formula/term.js';
 import { locate, type Mismatch } from './locate.js';
-import type { Obligation } from './obligations.js';
+import type { Obligation } from './obligations/subject.js';
 import { type FormulaDifference, quote } from './quote.js';
 
 /** The result of an obligation. */
@@ -18,7 +18,7 @@ export interface Outcome {
 }
 
 /**
- * Every definition that uses a wrong one fails too, so each function and each line is blamed once.
+ * Every definition that uses a wrong one fails too, so each function, refusal and line is blamed once.
  *
  * @param outcomes those of a definition precede those of its users
  */
@@ -37,7 +37,9 @@ export function explain(outcomes: readonly Outcome[]): readonly FormulaDifferenc
   };
   for (const { result, modules, origins } of failures) {
     if (result instanceof Error) {
-      add(quote(refusalAt(result, origins), modules, result.message));
+      const cause = JSON.stringify([result.message, result instanceof Refusal ? result.at?.() : undefined]);
+      if (!blamed.has(cause)) add(quote(refusalAt(result, origins), modules, result.message));
+      blamed.add(cause);
       continue;
     }
     const code = outline(result[0]);

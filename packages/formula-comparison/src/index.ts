@@ -4,5 +4,5 @@
  * @packageDocumentation
  */
 
-export { compareFormulas, type FormulaComparison, modulesUnder } from './compare.js';
+export { compareFormulas, type FormulaComparison } from './compare.js';
 export type { FormulaDifference, QuotedLine } from './quote.js';

@@ -9,9 +9,9 @@ import {
   type Span,
   type Statement,
   standardModules,
+  subexpressions,
   type Unit,
 } from '@synod/compiler';
-import type { Shape } from './formula/shape.js';
 import {
   type Binder,
   bind,
@@ -42,8 +42,7 @@ export const originOf =
 
 export class TlaTranslator {
   readonly #modules: Modules;
-  /** The shapes of the arguments with which each definition was first used. */
-  readonly argumentShapes: Map<Unit | Definition | Statement, readonly Shape[]> = new Map();
+  readonly #uses = new Map<object, (readonly Term[])[]>();
 
   constructor(modules: Modules) {
     this.#modules = modules;
@@ -81,7 +80,11 @@ export class TlaTranslator {
           );
       } else if (unit.type === 'instance') {
         const name = unit.name ?? refuse('an INSTANCE without a name', originOf(unit));
-        define(name, (args) => this.scopeOf(unit.module, this.substitution(unit, args, scope)), unit);
+        const instantiate: Meaning = (args) => {
+          this.#record(unit, args);
+          return this.scopeOf(unit.module, this.substitution(unit, args, scope));
+        };
+        define(name, instantiate, unit);
       } else if (unit.name !== undefined) define(unit.name, this.#operator(unit, scope), unit);
     }
     return scope;
@@ -98,13 +101,36 @@ export class TlaTranslator {
     };
   }
 
+  /** The arguments of each use of a definition or an instance that has been translated so far. */
+  usesOf(unit: Unit | Instance): readonly (readonly Term[])[] {
+    return this.#uses.get(unit) ?? [];
+  }
+
+  #record(unit: object, args: readonly Term[]): void {
+    if (args.length === 0) return;
+    const uses = this.#uses.get(unit) ?? [];
+    uses.push(args);
+    this.#uses.set(unit, uses);
+  }
+
+  /** The action A of each `I!Spec` in a module's theorems, where `Spec` has the conjunct `[][A]_v`. */
+  claimedActions(module: string, instance: Instance): readonly string[] {
+    const theorems = this.unitsOf(module).flatMap((unit) =>
+      unit.type === 'theorem' ? nodesOf(unit.body) : [],
+    );
+    const claimed = theorems.flatMap((e) =>
+      e.type === 'apply' && e.path.join() === instance.name ? [e.name] : [],
+    );
+    return this.unitsOf(instance.module)
+      .flatMap((unit) =>
+        unit.type === 'definition' && claimed.includes(unit.name) ? nodesOf(unit.body) : [],
+      )
+      .flatMap((e) => (e.type === 'box' && e.action.type === 'apply' ? [e.action.name] : []));
+  }
+
   #operator(unit: Definition | Statement, scope: Scope): Meaning {
     return (args, at) => {
-      if (!this.argumentShapes.has(unit))
-        this.argumentShapes.set(
-          unit,
-          args.map(({ shape }) => shape),
-        );
+      this.#record(unit, args);
       const body = this.translate(unit.body, withArguments(scope, unit, args));
       const [variable, value] = operands(body);
       // `Send(m) == msgs' = e` is transcribed as a function that returns e.
@@ -198,6 +224,8 @@ export class TlaTranslator {
     return nest(variables, scope);
   }
 }
+
+const nodesOf = (e: Expression): readonly Expression[] => [e, ...subexpressions(e).flatMap(nodesOf)];
 
 function withoutParameters(value: () => Term): Meaning {
   return (args, at) =>

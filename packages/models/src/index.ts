@@ -52,6 +52,7 @@ export {
 } from './study/check.js';
 export {
   isTranscribed,
+  modulesUnder,
   specificationsOf,
   type Transcription,
   type TranscriptionName,

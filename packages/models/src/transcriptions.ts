@@ -74,3 +74,15 @@ export function transcriptionOf(module: string): Transcription {
 export function specificationsOf(module: string): Readonly<Record<string, Specification>> {
   return { [module]: transcriptionOf(module).specification, ...(module === LogByOne.name && { LogByOne }) };
 }
+
+/** The transcribed modules among the given ones, and all that they refine. Each follows those that it refines. */
+export function modulesUnder(modules: readonly string[]): readonly string[] {
+  const refined = ({ name, refinements }: Specification): readonly string[] => [
+    name,
+    ...refinements.flatMap(({ above }) => refined(above)),
+  ];
+  const reached = transcriptions.flatMap(({ specification }) =>
+    modules.includes(specification.name) ? refined(specification) : [],
+  );
+  return transcribedModules.filter((name) => reached.includes(name));
+}

@@ -63,7 +63,7 @@ const walksPerModel = 400;
 
 type Random = () => number;
 
-const pick = <T>(list: readonly T[], random: Random): T => list[Math.floor(random() * list.length)] as T;
+const pick = <T>(list: readonly T[], random: Random): T => list[Math.floor(random() * list.length)];
 
 /**
  * Runs the ballots in order, and yields each state with its steps. In each ballot a quorum promises, but many other
@@ -88,7 +88,7 @@ function* walk(
     };
     const lost = new Map<string, boolean>();
     const isLost = ({ action, parameters }: Step<State>): boolean => {
-      if (action === 'Phase1b' && quorum.has(parameters[0] as TlaValue)) return false;
+      if (action === 'Phase1b' && quorum.has(parameters[0])) return false;
       const label = labelKey(action, parameters);
       if (!lost.has(label)) lost.set(label, random() < (lossRates[action] ?? 0.5));
       return lost.get(label) === true;

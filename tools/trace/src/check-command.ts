@@ -14,7 +14,7 @@ const searchOptions = new Set(
 
 export const addCheck: CommandDefinition = defineCheckingCommand(
   `
-Check models or traces, as a CI job should. Each cfg file is a model; with the comment "\\* synod: expect NAME", it must violate that invariant or property. A trace must conform to its specification, and keep its invariants. More options are listed by "synod help explore" for models, and by "synod help validate" for traces. Without files, this compares Synod's own TypeScript versions of the Paxos specifications with TLC's state graphs. Exit codes: 0 passed, 1 violation found (the report shows where and why), 2 inconclusive or error.
+Check models or traces, as a CI job should. Each cfg file is a model; with the comment "\\* synod: expect NAME", it must violate that invariant or property. A trace must conform to its specification, and keep its invariants. More options are listed by "synod help explore" for models, and by "synod help validate" for traces. Without files, this compares Synod's own TypeScript versions of the Paxos specifications with their TLA+ and with TLC's state graphs. Exit codes: 0 passed, 1 violation found (the report shows where and why), 2 inconclusive or error.
 [file...]            modules, cfg files, traces, logs, directories or glob patterns; or bundled models from "synod models" (default: the Paxos models, except the largest)
 --cfg <file>         cfg file of the module (default: NAME.cfg next to NAME.tla)
 --spec <file>        for traces: TLA+ module (default: the one that each trace names, next to the trace)

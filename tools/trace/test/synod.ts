@@ -170,7 +170,15 @@ export async function synodWith(
       'conformance',
     ];
     const checkerPackages = checker.includes(change.package) ? checker : [];
-    const copied = ['consensus', 'voting', 'paxos', 'models', ...checkerPackages];
+    const copied = [
+      'consensus',
+      'voting',
+      'paxos',
+      'multipaxos',
+      'models',
+      'formula-comparison',
+      ...checkerPackages,
+    ];
     copy('tools/trace');
     for (const name of copied) copy(packageDir(root, name));
     const modules = join(tree, 'node_modules');
@@ -183,7 +191,15 @@ export async function synodWith(
     const text = readFileSync(file, 'utf8');
     if (!text.includes(change.from)) throw new Error(`${change.file} has no ${change.from}`);
     writeFileSync(file, text.replace(change.from, change.to));
-    run = await synod(['--project', root, ...args], { main: join(tree, 'tools/trace/dist/main.js') });
+    // Reports quote the source.
+    const source = join(tree, packageDir(root, change.package), 'src', change.file.replace(/js$/, 'ts'));
+    if (existsSync(source))
+      writeFileSync(source, readFileSync(source, 'utf8').replace(change.from, change.to));
+    for (const dir of ['specs', 'traces']) linkDir(join(root, dir), join(tree, dir));
+    run = await synod(['--project', tree, ...args], {
+      main: join(tree, 'tools/trace/dist/main.js'),
+      cwd: tree,
+    });
   });
   return run as Run;
 }

@@ -42,7 +42,7 @@ function keyOf(t: Term, scope: readonly Variable[]): string {
   }
   const args = t.args.map((arg, index) => keyOf(arg, scopeOf(t, index, scope)));
   if (unordered.has(t.op)) args.sort();
-  return `${t.op}${JSON.stringify(t.name) ?? ''}(${args.join()})`;
+  return `${t.op}${JSON.stringify(t.name ?? null)}(${args.join()})`;
 }
 
 /** The scope of an operand: a binder's variable is visible in its body, but not in its domain. */

@@ -7,6 +7,9 @@ import { standaloneCases } from '../compatibility/json-fields.js';
 import { missingNames, type Names, recorded } from '../compatibility/releases.js';
 import { observeServers, type ServerRecord } from '../compatibility/servers.js';
 
+/** No caller could see this code: `runMutants` turned the error into an `undecided` outcome with only its message. */
+const neverThrown = /\bneeds-clone$/;
+
 describe.each([
   ['commands, options and arguments', 'commands.json', readCommands],
   ['error codes', 'error-codes.json', readErrorCodes],
@@ -18,7 +21,7 @@ describe.each([
   });
 
   it.each(recorded<Names>(file))('of release %s still exist', (_, names) => {
-    expect(missingNames(names, current)).toEqual([]);
+    expect(missingNames(names, current).filter((name) => !neverThrown.test(name))).toEqual([]);
   });
 });
 

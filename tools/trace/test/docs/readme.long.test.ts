@@ -53,8 +53,9 @@ describe.each([
 describe('quoted text', () => {
   it('matches the divergence that the Phase2b test expects', () => {
     const divergence =
-      blocks('docs/reference/verification.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ??
-      '';
+      blocks('docs/reference/verification.md', 'console').find((block) =>
+        block.startsWith('Paxos!Phase2b'),
+      ) ?? '';
     expect(read('tools/trace/test/paxos/check.long.test.ts').replaceAll('\\\\', '\\')).toContain(
       divergence.trimEnd(),
     );

@@ -11,12 +11,17 @@ export const checkedTable: readonly string[] = [
   'MCVotingAll | 110,592 | 0 | 19 | 5 | – | T | conforms',
   'MCVotingInductive | 2,771 | 10,329 | 19 | 7 | Consensus | T | conforms',
   'MCLog | 7 | 10 | 1 | 1 | – | T | conforms',
+  'MCLogByOne | 7 | 6 | 1 | 1 | – | T | conforms',
   'MCMultiPaxosOne | 377 | 1,790 | 26 | 2 | Voting, Log | T | conforms',
   'MCReplicatedLogAlone | 325 | 1,479 | 22 | 2 | Voting, Log, MultiPaxos | T | conforms',
   'MCReplicatedLogBehind | 532 | 3,128 | 22 | 2 | Voting, Log, MultiPaxos | T | conforms',
   'MCMultiPaxosLeader | 673 | 3,880 | 28 | 2 | Voting, Log, MultiPaxos | T | conforms',
   'MCMultiPaxos | 3,913 | 24,846 | 26 | 2 | Voting, Log | T | conforms',
   'MCReplicatedLog | 6,099 | 41,613 | 22 | 2 | Voting, Log, MultiPaxos | T | conforms',
+  'MCPaxosSampled | 216 | 314 | 24 | 2 | Voting, Consensus | T | conforms',
+  'MCMultiPaxosSampled | 117 | 173 | 86 | 2 | Voting, Log | T | conforms',
+  'MCMultiPaxosLeaderSampled | 349 | 502 | 88 | 2 | Voting, Log, MultiPaxos | T | conforms',
+  'MCReplicatedLogSampled | 440 | 557 | 24 | 2 | Voting, Log, MultiPaxos | T | conforms',
 ];
 
 /** The quick tests check the small models. The large ones account for most of the running time. */
@@ -24,6 +29,7 @@ const groups: Readonly<Record<string, 'small' | 'large'>> = {
   MCConsensus: 'small',
   MCPaxosOne: 'small',
   MCLog: 'small',
+  MCLogByOne: 'small',
   MCVoting: 'large',
   MCVotingAll: 'large',
   MCReplicatedLog: 'large',
@@ -36,6 +42,7 @@ export async function expectChecked(group: 'small' | 'large' | 'others'): Promis
   const rows = all.filter((row) => (groups[nameOf(row)] ?? 'others') === group);
   const { status, stdout } = await synod(['check', ...rows.map(nameOf)]);
   expect(status, stdout).toBe(0);
+  expect(stdout).toMatch(/^All \d+ definitions are the same formula as their TLA\+\.\n/);
   expect(rowsOf(stdout)).toEqual([head, ...rows]);
   expect(stdout.trimEnd().split('\n\n').at(-1)).toMatch(new RegExp(`^${rows.length} models conform: `));
   // Nothing else is waived in the bundled project. In particular, its modules define every transcribed operator.
@@ -44,9 +51,9 @@ export async function expectChecked(group: 'small' | 'large' | 'others'): Promis
   );
 }
 
-/** Normalizes a printed table to the form of `checkedTable`, and drops the text below it. */
+/** Normalizes a printed table to the form of `checkedTable`, and drops the text around it. */
 export function rowsOf(printed: string): readonly string[] {
-  const [table = ''] = printed.split('\n\n');
+  const table = printed.split('\n\n').find((paragraph) => paragraph.startsWith('model ')) ?? printed;
   return table
     .replaceAll(/ {2,}/g, ' | ')
     .replaceAll(/\d+\.\d s/g, 'T')

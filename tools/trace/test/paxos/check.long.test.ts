@@ -71,14 +71,15 @@ describe('a guard that is too strong', () => {
     to: 'm.bal > at(s.maxBal, a)',
   };
 
-  it(
-    'is reported with the shortest path, the state, the three results and the conjunct in the code',
-    slow,
-    async () => {
-      const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
-      expect(status).toBe(1);
-      expect(stdout.split('\n\n')[0]?.replace(/at \S*?(packages\/\S+)$/, 'at $1')).toBe(
-        `MCPaxosTiny: TLC and the compiled specification allow the step Phase2b(a1), but the TypeScript code does not (1,008 such transitions of Phase2b)
+  it('is reported with both lines, the shortest path, the state and the three results', slow, async () => {
+    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
+    expect(status).toBe(1);
+    expect(stdout).toBe(
+      `Paxos!Phase2b is not the same formula as its TLA+:
+  packages/paxos/src/Phase2b.ts:12  if (!(m.bal > at(s.maxBal, a))) continue;
+  specs/Paxos.tla:117               /\\ m.bal >= maxBal[a]
+
+MCPaxosTiny: TLC and the compiled specification allow the step Phase2b(a1), but the TypeScript code does not (1,008 such transitions of Phase2b)
   after 4 steps:
     1. Phase1a(0)
     2. Phase1b(a1)
@@ -98,12 +99,16 @@ describe('a guard that is too strong', () => {
     /\\ msgs' = msgs \\cup {[acc |-> a1, bal |-> 0, type |-> "2b", val |-> v1]}
   compiled:   same as TLC
   TypeScript: Phase2b(a1) is disabled
-  caused by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:12`,
-      );
-      expect(stdout).toMatch(/^MCPaxosTiny .* – .* diverges$/m);
-      expect(stdout).toMatch(/\n1 of 1 model diverges: MCPaxosTiny\. .*\n$/);
-    },
-  );
+  caused by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:12
+
+1 of 1 model diverges: MCPaxosTiny. The details are above.
+
+Paxos!Phase2b is not the same formula as its TLA+:
+  packages/paxos/src/Phase2b.ts:12  if (!(m.bal > at(s.maxBal, a))) continue;
+  specs/Paxos.tla:117               /\\ m.bal >= maxBal[a]
+`,
+    );
+  });
 
   it('is a failure in the JUnit report and in the JSON', slow, async () => {
     const report = join(mkdtempSync(join(tmpdir(), 'synod-test-')), 'report.xml');
@@ -111,10 +116,11 @@ describe('a guard that is too strong', () => {
     expect(status).toBe(1);
     const xml = readFileSync(report, 'utf8');
     rmSync(dirname(report), { recursive: true });
-    expect(xml).toMatch(/<testsuite name="synod check" tests="1" failures="1" errors="0"/);
+    expect(xml).toMatch(/<testsuite name="synod check" tests="2" failures="2" errors="0"/);
     expect(xml).toMatch(/m\.bal &gt;= maxBal\[a\]/);
     expect(JSON.parse(stdout)).toMatchObject({
       exitCode: 1,
+      formulas: { differences: [{ definition: 'Paxos!Phase2b', code: { line: 12 }, spec: { line: 117 } }] },
       models: [
         {
           verdict: 'diverges',
@@ -152,8 +158,8 @@ describe('other bugs', () => {
       },
       model: 'MCVoting',
       patterns: [
-        /CannotVoteAt has a different value in the TypeScript code than in TLC and the compiled specification/,
-        /for the arguments: a1, 0/,
+        /CannotVoteAt\(a1, 0\) has a different value in the TypeScript code than in TLC and the compiled specification/,
+        /TLC: +FALSE\n +compiled: +FALSE\n +TypeScript: TRUE\n {2}and \d+ more findings/,
       ],
     },
     {
@@ -166,8 +172,8 @@ describe('other bugs', () => {
       },
       model: 'MCPaxosOne',
       patterns: [
+        /^ {2}packages\/paxos\/src\/Init\.ts:9 /m,
         /TLC and the compiled specification have an initial state that the TypeScript code lacks/,
-        /the TypeScript code has an initial state that TLC and the compiled specification lack/,
       ],
     },
   ])('are reported: $title', slow, async ({ change, model, patterns }) => {

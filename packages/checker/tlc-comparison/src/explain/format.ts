@@ -38,17 +38,17 @@ export function differenceText(
   return formatDifference(explained, colours, names);
 }
 
-/** @param start what to call the first state of the path */
+/** @param isSampled whether the path starts in a state of a sample */
 export function formatDifference(
   explained: ExplainedDivergence,
   colours: Colours,
   names: SideNames = defaultNames,
-  start = 'the initial state',
+  isSampled = false,
 ): string {
   const { title, path, details } = sections(explained.divergence, names);
   return [
     colours.bold(title),
-    ...pathText(path, start),
+    ...pathText(path, isSampled),
     ...details,
     ...(explained.abstractStep ? [`  ${explained.abstractStep.message}`] : []),
     ...explained.conjuncts.map((conjunct) => `  ${colours.bold('caused by:')} ${conjunctText(conjunct)}`),
@@ -212,13 +212,27 @@ function refinementSections(divergence: Extract<Divergence, { type: 'refinement'
   };
 }
 
-function pathText(path: Path | undefined, start: string): readonly string[] {
+function pathText(path: Path | undefined, isSampled: boolean): readonly string[] {
   if (path === undefined) return [];
   const last = path.steps.at(-1)?.state ?? path.initial;
   const steps = path.steps.map(({ label }, index) => `    ${index + 1}. ${label.key}`);
   const head =
     steps.length === 0
-      ? [`  in ${start}`]
+      ? [isSampled ? '  in a sampled reachable state' : '  in the initial state']
       : [`  after ${counted(steps.length, 'step')}:`, ...steps, '  in the state'];
-  return [...head, ...stateText(last)];
+  return [...head, ...(isSampled ? packed(stateText(last)) : stateText(last))];
+}
+
+const packedWidth = 140;
+
+/** Puts several elements of a set on one line. A sampled state has dozens of messages, and should fit on a screen. */
+function packed(lines: readonly string[]): readonly string[] {
+  const result: string[] = [];
+  for (const line of lines) {
+    const previous = result.at(-1) ?? '';
+    const joined = `${previous} ${line.trimStart()}`;
+    if (previous.endsWith(',') && joined.length <= packedWidth) result[result.length - 1] = joined;
+    else result.push(line);
+  }
+  return result;
 }

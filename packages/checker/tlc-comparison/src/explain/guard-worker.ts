@@ -20,7 +20,7 @@ async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]
     throw new InputError('no-export', `${task.module} does not export ${task.exportName}`);
   // A module with several next-state relations has a specification for each.
   const hasAction = (other: Specification | undefined): boolean =>
-    other?.name === named.name && other.actions?.[task.action] !== undefined;
+    other?.name === named.name && task.action in Object(other.actions);
   const specification = [named, ...Object.values(module)].find(hasAction) ?? named;
   const constants = Object.fromEntries(
     Object.entries(task.constants).map(([name, text]): [string, TlaValue] => [name, parseValue(text)]),

@@ -1,10 +1,14 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import { explore, type StateGraph, type TransitionSystem } from '@synod/spec';
+import { explore, labelKey, type StateGraph, shortestPaths, type TransitionSystem } from '@synod/spec';
+import { stateValues } from '@synod/state-space/internal';
+import { product, type TlaValue } from '@synod/tla';
 import { graphComparison } from '../checklist.js';
 import { compareGraphs } from '../compare-graphs.js';
-import type { Divergence } from '../divergence.js';
+import { type Divergence, pathTo } from '../divergence.js';
 import { maxStates } from '../sides/result.js';
 import type { TranscriptionReport } from './report.js';
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The outcome for TypeScript code that throws in a model which TLC evaluated without an error. */
 export function concludeThrown(
@@ -14,8 +18,10 @@ export function concludeThrown(
 ): { readonly report: TranscriptionReport; readonly conclusion: Conclusion } {
   const checklist = new Checklist([graphComparison]);
   checklist.fail(graphComparison);
-  const text = `the TypeScript code throws, but TLC does not: ${error instanceof Error ? error.message : String(error)}`;
-  const differences = stepDivergences(system, expected).map((divergence) => ({ divergence, conjuncts: [] }));
+  const text = `the TypeScript code throws, but TLC does not: ${messageOf(error)}`;
+  const steps = stepDivergences(system, expected);
+  const divergences = steps.length > 0 ? steps : firstThrow(system, expected);
+  const differences = divergences.map((divergence) => ({ divergence, conjuncts: [] }));
   return {
     report: { verdict: 'diverges', text, differences, notCompared: [text], unchecked: [] },
     conclusion: checklist.conclude(),
@@ -31,3 +37,38 @@ function stepDivergences(system: TransitionSystem, expected: StateGraph): readon
     return [];
   }
 }
+
+/** Finds a call that throws in one of TLC's states, after as few steps as possible. */
+function firstThrow(system: TransitionSystem, expected: StateGraph): readonly Divergence[] {
+  const callsOf = (
+    { name, formals }: TransitionSystem['actions'][number],
+    run: Call,
+  ): readonly (readonly [string, (state: unknown) => unknown])[] =>
+    Array.from(product(formals.map(({ domain }) => domain)), (args) => [
+      labelKey(name, args),
+      (state) => run(state, args),
+    ]);
+  const calls = [
+    ...system.actions.flatMap((action) =>
+      callsOf(action, (state, args) => [...system.perform(state, action.name, args)]),
+    ),
+    ...system.operators.flatMap((operator) =>
+      callsOf(operator, (state, args) => operator.value(state, args)),
+    ),
+  ];
+  const paths = shortestPaths(expected);
+  for (const id of paths.order) {
+    const state = stateValues(expected, id);
+    for (const [operator, call] of calls) {
+      try {
+        call(state);
+      } catch (error) {
+        const values = { expected: 'no error', actual: `throws: ${messageOf(error)}` };
+        return [{ type: 'operator', operator, path: pathTo(expected, paths, id), count: 1, ...values }];
+      }
+    }
+  }
+  return [];
+}
+
+type Call = (state: unknown, args: readonly TlaValue[]) => unknown;

@@ -1,7 +1,8 @@
 import type { Divergence } from '@synod/conformance/internal';
 import type { ExplainedDivergence, SideNames } from '@synod/conformance/text';
 import type { ModelEntry } from '@synod/models/internal';
-import { difference, parseValue, TlaSet } from '@synod/tla';
+import { labelKey } from '@synod/spec';
+import { difference, key, parseValue, type TlaSet, type TlaValue } from '@synod/tla';
 import { formatDifference } from '@synod/tlc-comparison/text/internal';
 import { colours } from '../../terminal/display.js';
 import { divergenceJson } from '../../terminal/divergence-json.js';
@@ -21,19 +22,25 @@ export interface Finding {
   readonly isExtraStep: boolean;
 }
 
+interface FindingOptions {
+  readonly color: boolean;
+  readonly names: SideNames | undefined;
+  /** The operators that have parameters. */
+  readonly predicates: ReadonlySet<string>;
+}
+
 export function toFinding(
   explained: ExplainedDivergence,
   { name, sampled }: ModelEntry,
-  options: { readonly color: boolean; readonly names: SideNames | undefined },
+  options: FindingOptions,
 ): Finding {
   const { divergence } = explained;
-  const start = sampled === true ? 'a sampled reachable state' : undefined;
   const format = (shown: ExplainedDivergence, color: boolean): string =>
-    `${name}: ${formatDifference(shown, colours(color), options.names, start)}`;
+    `${name}: ${formatDifference(shown, colours(color), options.names, sampled)}`;
   return {
     text: format(explained, false),
     coloured: format(explained, options.color),
-    brief: format(abridged(explained), options.color),
+    brief: format(abridged(explained, options.predicates), options.color),
     json: divergenceJson(explained),
     subject: subjectOf(divergence).replace(/.*!|\(.*/g, ''),
     isInCode: isInCode(divergence),
@@ -41,27 +48,22 @@ export function toFinding(
   };
 }
 
-/** The most elements of a set that a brief report shows. */
-const maxElements = 3;
-
-function abridged(explained: ExplainedDivergence): ExplainedDivergence {
+/** A predicate's value is the set of arguments for which it holds, so a brief report picks one call. */
+function abridged(explained: ExplainedDivergence, predicates: ReadonlySet<string>): ExplainedDivergence {
   const { divergence, conjuncts } = explained;
-  if (divergence.type !== 'operator') return { ...explained, conjuncts: conjuncts.slice(0, 1) };
-  const { expected, actual, compiled = expected } = divergence;
-  const [ofTlc, ofCode] = [expected, actual].map((text) => parseValue(text));
+  if (divergence.type !== 'operator') return { ...explained, conjuncts: conjuncts.slice(-1) };
   // The conjuncts that decide an operator's value are mostly in the correct definitions that it uses.
-  if (!(ofTlc instanceof TlaSet && ofCode instanceof TlaSet) || compiled !== expected)
-    return { divergence, conjuncts: [] };
-  const only = (set: TlaSet, other: TlaSet): string => {
-    const keys = difference(set, other).keys.slice(0, maxElements);
-    return `{${[...keys, ...(keys.length < set.size ? ['…'] : [])].join(', ')}}`;
-  };
-  const values = {
-    expected: only(ofTlc, ofCode),
-    compiled: only(ofTlc, ofCode),
-    actual: only(ofCode, ofTlc),
-  };
-  return { divergence: { ...divergence, ...values }, conjuncts: [] };
+  if (!predicates.has(divergence.operator)) return { divergence, conjuncts: [] };
+  const { operator, expected, actual, compiled = expected } = divergence;
+  const calls = (text: string): TlaSet<readonly TlaValue[]> =>
+    parseValue(text) as TlaSet<readonly TlaValue[]>;
+  const [call = []] = [
+    ...difference(calls(actual), calls(expected)),
+    ...difference(calls(expected), calls(actual)),
+  ];
+  const valueIn = (text: string): string => key(calls(text).has(call));
+  const values = { expected: valueIn(expected), actual: valueIn(actual), compiled: valueIn(compiled) };
+  return { divergence: { ...divergence, operator: labelKey(operator, call), ...values }, conjuncts: [] };
 }
 
 function subjectOf(divergence: Divergence): string {

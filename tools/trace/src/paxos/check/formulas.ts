@@ -1,13 +1,8 @@
 // The half of `synod check` that compares each definition with its TLA+ as a formula, and ties it to the models' half.
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import { withRelativePath } from '@synod/conformance/internal';
-import {
-  compareFormulas,
-  type FormulaDifference,
-  modulesUnder,
-  type QuotedLine,
-} from '@synod/formula-comparison/internal';
-import type { ModelEntry, Project } from '@synod/models/internal';
+import type { FormulaDifference, QuotedLine } from '@synod/formula-comparison/internal';
+import { type ModelEntry, modulesUnder, type Project } from '@synod/models/internal';
 import { counted, formatError, InputError } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import type { Finding } from './finding.js';
@@ -29,6 +24,8 @@ export async function checkFormulas(
 ): Promise<Formulas | undefined> {
   const modules = modulesUnder(models.map(({ module }) => module));
   if (modules.length === 0) return undefined;
+  // Loaded lazily, because it imports a parser that other models do not need.
+  const { compareFormulas } = await import('@synod/formula-comparison/internal');
   try {
     const { same, different, differences } = await compareFormulas(project, modules);
     const relative = differences.map((one) => ({
@@ -112,13 +109,14 @@ export function formulasText({ same, differences, reason }: Formulas, colours: C
   );
 }
 
+const lengthOf = ({ brief }: Finding): number => brief.split('\n').length;
+
 /** The shortest of the findings that concern a differing definition itself, or else of all. */
 export function bestCounterexample(
   findings: readonly Finding[],
   { differences }: Formulas,
 ): Finding | undefined {
   const names = new Set(differences.map(({ definition }) => definition.replace(/.*!/, '')));
-  const lengthOf = ({ brief }: Finding): number => brief.split('\n').length;
   const direct = findings.filter(({ subject }) => names.has(subject));
   const candidates = direct.length > 0 ? direct : findings;
   // A step that must not happen says more than one that is missing.

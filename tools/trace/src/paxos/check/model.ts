@@ -93,7 +93,12 @@ export async function checkConformance(job: CheckJob, onEvent: (event: CheckEven
       ? checkCompiledOnly(job, tlc, onEvent)
       : checkWithTypeScript(job, model, tlc, onEvent));
     if (job.runsTlc && comparison.conclusion.verdict === 'passed') assertStateCounts(entry, tlc.counts);
-    const divergences = differences.map((explained) => toFinding(explained, entry, { color, names }));
+    const predicates = new Set(
+      tlc.operators.signatures.flatMap(({ name, formals }) => (formals.length > 0 ? [name] : [])),
+    );
+    const divergences = differences.map((explained) =>
+      toFinding(explained, entry, { color, names, predicates }),
+    );
     return { ...common(), ...comparison, divergences };
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;

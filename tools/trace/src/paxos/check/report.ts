@@ -27,7 +27,9 @@ export function printReport({ results, formulas, conclusion }: Report, colours: 
       : resultTable(results, colours);
   const ofModels = new Set(results.flatMap((result) => result.conclusion.unchecked.map(({ name }) => name)));
   const unchecked = [
-    ...uncheckedByModel(results.filter(({ reason }) => reason === undefined)),
+    ...uncheckedByModel(
+      results.filter((result) => result.reason === undefined && !explained.includes(result)),
+    ),
     ...uncheckedLines(conclusion.unchecked.filter(({ name }) => !ofModels.has(name))),
   ];
   const paragraphs = [

@@ -33,10 +33,20 @@ function run(mutants: readonly Mutant[], options: Partial<RunOptions> = {}): Pro
 
 const guard = 'Paxos!Phase2b:m.bal>=→>';
 const strictInvariant = 'Consensus!Inv:s.chosen.size<=→<';
-const needsWitness = 'Consensus!Inv:s.chosen.size<=1→2';
-const equivalent = 'Voting!BallotAssumption:range(0,b)→without its last';
+const weakInvariant = 'Consensus!Inv:s.chosen.size<=1→2';
+const unreachable = 'Voting!VoteFor:c!==a→dropped';
+const lowestVote = 'Paxos!Phase2a:m.mbal>=→<=#2';
 const noOp = fake(guard, '(m.bal >= at(s.maxBal, a))');
-const noOpWithWitness = fake(needsWitness, '(1)');
+const noOpWithWitness = fake(weakInvariant, '(1)');
+const beyondModels = {
+  ...fake(guard, '(m.bal >= at(s.maxBal, a) && m.bal < 1000)'),
+  id: 'beyond the models',
+};
+// The comparison of formulas does not show that code returns.
+const throwing = {
+  ...fake(guard, '((unused) => m.bal >= at(s.maxBal, a))(at(s.maxBal, 7))'),
+  id: 'throwing',
+};
 const endless = fake(
   "Paxos!Phase1a:Send(s,{type:'1a',bal:b})→lost",
   "Send(s, { type: '1a', bal: s.msgs.size })",
@@ -45,22 +55,16 @@ const endless = fake(
 describe('running mutants', { timeout: 120_000 }, () => {
   let fullReport: Report;
 
-  // Use a single run, because each run reloads the models. A witness is a targeted test that kills a mutant which
-  // survives every model.
+  // Use a single run, because each run reloads the models.
   beforeAll(async () => {
-    const witness = witnesses.find((item) => item.mutants.includes(needsWitness));
-    if (witness === undefined) throw new Error('the witnesses have changed');
-    const widened = { ...witness, mutants: [noOpWithWitness.id, strictInvariant] };
-    const mutants = [
-      mutant(guard),
-      mutant(needsWitness),
-      mutant(equivalent),
-      mutant(strictInvariant),
-      noOp,
-      noOpWithWitness,
-      endless,
-    ];
-    fullReport = await run(mutants, { witnesses: [...witnesses, widened] });
+    const added = {
+      why: 'a test',
+      file: 'definitions.test.ts',
+      mutants: [noOpWithWitness.id, strictInvariant],
+    };
+    const listed = [guard, weakInvariant, unreachable, lowestVote, strictInvariant].map(mutant);
+    const mutants = [...listed, noOp, noOpWithWitness, beyondModels, throwing, endless];
+    fullReport = await run(mutants, { witnesses: [...witnesses, added] });
   }, 120_000);
 
   /** The report restricted to one mutant. */
@@ -95,31 +99,53 @@ describe('running mutants', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('a mutant that no model kills is killed by its witness', () => {
-    const report = reportFor(needsWitness);
+  it.each([
+    [
+      'a sampled model kills the lowest vote',
+      lowestVote,
+      { type: 'caught', by: { model: 'MCPaxosSampled', kind: 'step' } },
+    ],
+    [
+      'the formulas kill a weakened invariant',
+      weakInvariant,
+      {
+        type: 'caught',
+        by: {
+          kind: 'formula',
+          what: 'Consensus!Inv',
+          decides: [
+            { file: 'packages/consensus/src/definitions.ts', line: 28 },
+            { file: 'specs/Consensus.tla' },
+          ],
+        },
+      },
+    ],
+    [
+      'the formulas kill a listed mutant of an action',
+      unreachable,
+      { type: 'caught', by: { kind: 'formula' } },
+    ],
+    ['a no-op mutant with a witness is equivalent', noOpWithWitness.id, { type: 'equivalent' }],
+  ])('%s: exit code 0', (_, id, outcome) => {
+    const report = reportFor(id);
+    expect(report.results.map((result) => result.outcome)).toMatchObject([outcome]);
     expect(exitCode(report)).toBe(0);
-    expect(report.results.map(({ outcome }) => outcome)).toEqual([
-      { type: 'equivalent', test: 'Inv: two values are chosen', specified: 'FALSE', damaged: 'TRUE' },
-    ]);
-    expect(report.results[0]?.witness).toMatchObject({
-      module: 'Consensus',
-      call: 'Inv',
-      constants: { Value: '{v1, v2, v3}' },
-      state: { chosen: '{v1, v2}' },
-      mutants: expect.arrayContaining([needsWitness]),
-      test: { file: 'packages/consensus/src/definitions.test.ts', title: 'Inv: two values are chosen' },
-    });
   });
 
-  it('for a mutant equivalent to the specification, the witness also mutates a definition that it depends on', () => {
-    const report = reportFor(equivalent);
-    expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['equivalent']);
-    expect(report.results[0]?.witness?.beneath).toBe('Voting!BallotAssumption:forAll(range(0,b))→exists');
+  it('returns a witness with every field', () => {
+    expect(reportFor(noOpWithWitness.id).results[0]?.witness).toMatchObject({
+      why: 'a test',
+      module: 'Consensus',
+      call: 'Inv',
+      constants: {},
+      file: 'definitions.test.ts',
+    });
   });
 
   it.each([
     ['a no-op mutant survives', noOp.id, { type: 'survived' }],
-    ['a no-op mutant survives even with a witness', noOpWithWitness.id, { type: 'survived' }],
+    ['the formulas do not make up for the models', beyondModels.id, { type: 'survived', missedBy: 'models' }],
+    ['the models do not make up for the formulas', throwing.id, { type: 'survived', missedBy: 'formulas' }],
     [
       'a witness is obsolete if a model kills its mutant',
       strictInvariant,
@@ -154,32 +180,26 @@ describe('running mutants', { timeout: 120_000 }, () => {
     await expect(run([fake(guard, 'm.bal >')])).rejects.toThrow(/cannot evaluate the mutant/);
   });
 
-  it('a witness can be a unit test file instead of a call', async () => {
-    const report = await run([mutant(needsWitness)], {
-      witnesses: [{ why: 'invariant', file: 'definitions.test.ts', mutants: [needsWitness] }],
-    });
-    expect(report.results).toMatchObject([
-      {
-        outcome: {
-          type: 'equivalent',
-          test: 'Inv: two values are chosen',
-          specified: 'FALSE',
-          damaged: 'TRUE',
-        },
-        witness: { module: 'Consensus', call: 'Inv' },
-      },
-    ]);
+  it('no model kills a mutant that changes nothing', async () => {
+    const firstOfEachFile = all.filter((item, index) => item.file !== all[index - 1]?.file);
+    const controls = firstOfEachFile
+      .filter(
+        ({ file, transcription }) =>
+          /actions|definitions|type-correct/.test(file) || transcription === 'paxos',
+      )
+      .map((item) => ({ ...item, change: { ...item.change, text: item.change.before } }));
+    const { results } = await run(controls.map((item) => ({ ...item, id: `control ${item.id}` })));
+    expect(results.map(({ outcome }) => outcome)).toEqual(controls.map(() => ({ type: 'survived' })));
   });
 
   it('a failure to load or run a check is never a kill: exit code 2', async () => {
-    const variant = (id: string, text = '2'): Mutant => ({ ...fake(needsWitness, text), id });
-    const base = mutant(needsWitness);
+    const variant = (id: string, text: string): Mutant => ({ ...fake(weakInvariant, text), id });
+    const base = mutant(weakInvariant);
     const topLevelMutant = (id: string, text: string): Mutant => ({
       ...base,
       id,
       change: { start: 0, end: 0, before: '', text },
     });
-    const call = { why: '', module: 'Consensus', constants: { Value: '{v1}' }, call: 'Inv' };
     const cases = [
       [
         topLevelMutant('missing import', "import './missing.js';"),
@@ -187,20 +207,8 @@ describe('running mutants', { timeout: 120_000 }, () => {
       ],
       [topLevelMutant('throws on import', "throw new Error('no');"), /cannot load Consensus: no/],
       [variant('I/O error', "process.chdir('/none')"), /the check could not run/],
-      [variant('missing export'), /missing export Other/],
-      [variant('broken witness'), /the witness Choose fails without the mutant/],
-      [variant('missing test file'), /cannot load none\.test\.ts/],
     ] as const;
-    const report = await run(
-      cases.map(([item]) => item),
-      {
-        witnesses: [
-          { ...call, exported: 'Other', mutants: ['missing export'] },
-          { ...call, call: 'Choose', mutants: ['broken witness'] },
-          { why: '', file: 'none.test.ts', mutants: ['missing test file'] },
-        ],
-      },
-    );
+    const report = await run(cases.map(([item]) => item));
     expect(report.results.map(({ outcome }) => outcome)).toEqual(
       cases.map(([, reason]) => ({ type: 'undecided', reason: expect.stringMatching(reason) })),
     );
