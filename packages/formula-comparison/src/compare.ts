@@ -39,11 +39,12 @@ export async function compareFormulas(
     const { modules } = await loadSpecification(join(project.specs, `${name}.tla`), { searchForRoot: true });
     outcomes.push(...compareModule(modules.get(name) as Module, modules, load));
   }
-  const namesOf = (list: readonly Outcome[]): readonly string[] => [...new Set(list.map(({ name }) => name))];
   const different = namesOf(outcomes.filter(({ isSame }) => !isSame));
   const same = namesOf(outcomes).filter((name) => name.includes('!') && !different.includes(name));
   return { same, different, differences: explain(outcomes) };
 }
+
+const namesOf = (list: readonly Outcome[]): readonly string[] => [...new Set(list.map(({ name }) => name))];
 
 function compareModule(
   module: Module,

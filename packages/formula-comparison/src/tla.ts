@@ -118,13 +118,12 @@ export class TlaTranslator {
     const theorems = this.unitsOf(module).flatMap((unit) =>
       unit.type === 'theorem' ? nodesOf(unit.body) : [],
     );
-    const claimed = theorems.flatMap((e) =>
-      e.type === 'apply' && e.path.join() === instance.name ? [e.name] : [],
-    );
+    const uses = theorems
+      .filter((e) => e.type === 'apply')
+      .filter(({ path }) => path.join() === instance.name);
+    const claimed = new Set(uses.map(({ name }) => name));
     return this.unitsOf(instance.module)
-      .flatMap((unit) =>
-        unit.type === 'definition' && claimed.includes(unit.name) ? nodesOf(unit.body) : [],
-      )
+      .flatMap((unit) => (unit.type === 'definition' && claimed.has(unit.name) ? nodesOf(unit.body) : []))
       .flatMap((e) => (e.type === 'box' && e.action.type === 'apply' ? [e.action.name] : []));
   }
 

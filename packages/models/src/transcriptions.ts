@@ -81,8 +81,7 @@ export function modulesUnder(modules: readonly string[]): readonly string[] {
     name,
     ...refinements.flatMap(({ above }) => refined(above)),
   ];
-  const reached = transcriptions.flatMap(({ specification }) =>
-    modules.includes(specification.name) ? refined(specification) : [],
-  );
-  return transcribedModules.filter((name) => reached.includes(name));
+  const chosen = transcriptions.filter(({ specification }) => modules.includes(specification.name));
+  const reached = new Set(chosen.flatMap(({ specification }) => refined(specification)));
+  return transcribedModules.filter((name) => reached.has(name));
 }

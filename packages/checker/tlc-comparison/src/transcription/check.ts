@@ -119,18 +119,8 @@ async function compare(
     options,
   );
   const expected = tlc ?? compiled;
-  const { size } = expected.graph;
-  let transcribed: TypeScriptResult;
-  try {
-    transcribed = exploreTypeScript(system, {
-      expected: size,
-      startsAnywhere: sides.startsAnywhere,
-      onProgress,
-    });
-  } catch (error) {
-    if (options.failsOnError === true) return concludeThrown(error, system, expected.graph);
-    throw attributeToTypeScript(error);
-  }
+  const transcribed = exploreCode(system, expected.graph, sides.startsAnywhere, options);
+  if ('report' in transcribed) return transcribed;
   onProgress?.('comparing');
   const {
     divergences,
@@ -241,11 +231,21 @@ function exploreModule(
   return result;
 }
 
-/** Attributes an evaluation error to the TypeScript specification. */
-function attributeToTypeScript(error: unknown): unknown {
-  if (!(error instanceof SynodError)) return error;
-  const message = `cannot evaluate the TypeScript specification: ${error.message}`;
-  return new InputError('transcription', message, {}, { cause: error });
+/** Explores the TypeScript specification, and attributes any error to it. */
+function exploreCode(
+  system: TransitionSystem,
+  expected: StateGraph,
+  startsAnywhere: boolean,
+  { onProgress, failsOnError }: TranscriptionOptions & BundledOptions,
+): TypeScriptResult | Outcome {
+  try {
+    return exploreTypeScript(system, { expected: expected.size, startsAnywhere, onProgress });
+  } catch (error) {
+    if (failsOnError === true) return concludeThrown(error, system, expected);
+    if (!(error instanceof SynodError)) throw error;
+    const message = `cannot evaluate the TypeScript specification: ${error.message}`;
+    throw new InputError('transcription', message, {}, { cause: error });
+  }
 }
 
 /**

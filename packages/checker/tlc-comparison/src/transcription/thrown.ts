@@ -1,5 +1,12 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import { explore, labelKey, type StateGraph, shortestPaths, type TransitionSystem } from '@synod/spec';
+import {
+  type Action,
+  explore,
+  labelKey,
+  type StateGraph,
+  shortestPaths,
+  type TransitionSystem,
+} from '@synod/spec';
 import { stateValues } from '@synod/state-space/internal';
 import { product, type TlaValue } from '@synod/tla';
 import { graphComparison } from '../checklist.js';
@@ -40,14 +47,6 @@ function stepDivergences(system: TransitionSystem, expected: StateGraph): readon
 
 /** Finds a call that throws in one of TLC's states, after as few steps as possible. */
 function firstThrow(system: TransitionSystem, expected: StateGraph): readonly Divergence[] {
-  const callsOf = (
-    { name, formals }: TransitionSystem['actions'][number],
-    run: Call,
-  ): readonly (readonly [string, (state: unknown) => unknown])[] =>
-    Array.from(product(formals.map(({ domain }) => domain)), (args) => [
-      labelKey(name, args),
-      (state) => run(state, args),
-    ]);
   const calls = [
     ...system.actions.flatMap((action) =>
       callsOf(action, (state, args) => [...system.perform(state, action.name, args)]),
@@ -71,4 +70,11 @@ function firstThrow(system: TransitionSystem, expected: StateGraph): readonly Di
   return [];
 }
 
-type Call = (state: unknown, args: readonly TlaValue[]) => unknown;
+/** An action or an operator with each tuple of arguments, as its label and as a function of the state. */
+function callsOf(
+  { name, formals }: Pick<Action, 'name' | 'formals'>,
+  run: (state: unknown, args: readonly TlaValue[]) => unknown,
+): readonly (readonly [string, (state: unknown) => unknown])[] {
+  const tuples = product(formals.map(({ domain }) => domain));
+  return Array.from(tuples, (args) => [labelKey(name, args), (state) => run(state, args)]);
+}

@@ -48,6 +48,8 @@ export function toFinding(
   };
 }
 
+const calls = (text: string): TlaSet<readonly TlaValue[]> => parseValue(text) as TlaSet<readonly TlaValue[]>;
+
 /** A predicate's value is the set of arguments for which it holds, so a brief report picks one call. */
 function abridged(explained: ExplainedDivergence, predicates: ReadonlySet<string>): ExplainedDivergence {
   const { divergence, conjuncts } = explained;
@@ -55,8 +57,6 @@ function abridged(explained: ExplainedDivergence, predicates: ReadonlySet<string
   // The conjuncts that decide an operator's value are mostly in the correct definitions that it uses.
   if (!predicates.has(divergence.operator)) return { divergence, conjuncts: [] };
   const { operator, expected, actual, compiled = expected } = divergence;
-  const calls = (text: string): TlaSet<readonly TlaValue[]> =>
-    parseValue(text) as TlaSet<readonly TlaValue[]>;
   const [call = []] = [
     ...difference(calls(actual), calls(expected)),
     ...difference(calls(expected), calls(actual)),
