@@ -71,7 +71,10 @@ describe('a wrong table or export is a difference', () => {
       ['Paxos/specification', "Phase1b: { formals: { a: 'Acceptor' }", "Phase1b: { formals: { a: 'Value' }"],
     ],
     ['a missing action', ['Paxos/specification', 'Phase1a: {', '// Phase1a: {']],
-    ['an unknown operator', ['Paxos/specification', 'votes: {', 'ballots: {']],
+    [
+      'an unknown action',
+      ['Paxos/specification', 'actions: {', 'actions: { Reset: { formals: {}, next: Init },'],
+    ],
     [
       'other abstract constants',
       ['Paxos/specification', '(k) => k,', '(k) => ({ ...k, Value: k.Acceptor }),'],

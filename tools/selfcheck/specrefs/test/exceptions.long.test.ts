@@ -77,7 +77,7 @@ describe('an exception', () => {
     ]);
     expect(problems).toEqual([
       'specs/Paxos.tla:37: Message has no counterpart isMessage in packages/paxos',
-      `${file}:7: messageOK transcribes Paxos!Message, so it must have the same name`,
+      `${file}:8: messageOK transcribes Paxos!Message, so it must have the same name`,
     ]);
   });
 
@@ -101,7 +101,7 @@ describe('an exception', () => {
   it('of type "names" requires the counterparts to be exported', async () => {
     const edit = { file: 'packages/paxos/src/index.ts', from: 'isMessage, ', to: '' };
     expect(await problemsWith([edit])).toEqual([
-      'packages/paxos/src/TypeOK.ts:7: isMessage transcribes Paxos!Message, but packages/paxos/src/index.ts does not export it',
+      'packages/paxos/src/TypeOK.ts:8: isMessage transcribes Paxos!Message, but packages/paxos/src/index.ts does not export it',
     ]);
   });
 

@@ -64,7 +64,7 @@ describe('a mismatch between a TLA+ definition and the comments that quote it', 
     [
       'a definition whose counterparts have different names',
       { file: 'packages/paxos/src/TypeOK.ts', from: '{"2b"}', to: '{"2c"}' },
-      'packages/paxos/src/TypeOK.ts:14: has',
+      'packages/paxos/src/TypeOK.ts:18: has',
     ],
   ])('%s', async (_, edit, expected) => {
     const problems = await problemsWith([edit]);

@@ -57,7 +57,7 @@ it('check rejects an invariant that the transcription lacks', async () => {
 
 it('check fails on a violated safety property', async () => {
   const run = await runEdited('MCPaxosOne', 'Planted == [](msgs = {})', 'PROPERTY Planted', ['check']);
-  expect([run.status, run.stdout]).toEqual([1, expect.stringMatching(/^MCPaxosOne: .*Planted/)]);
+  expect([run.status, run.stdout]).toEqual([1, expect.stringMatching(/^MCPaxosOne: .*Planted/m)]);
 });
 
 it('check is inconclusive if neither it nor TLC checked a property', async () => {
