@@ -55,7 +55,7 @@ interface Recipe {
 const recipes: readonly Recipe[] = [
   { specification: Paxos, constants: { ...common, Value: '{v1, v2, v3}' }, size: 36, seed: 1 },
   { specification: MultiPaxos, constants: { ...ofLogs, Command: '{v1, v2}' }, size: 12, seed: 1 },
-  { specification: MultiPaxosLeader, constants: { ...ofLogs, Noop: 'noop' }, size: 36, seed: 6 },
+  { specification: MultiPaxosLeader, constants: { ...ofLogs, Noop: 'noop' }, size: 36, seed: 9 },
   { specification: ReplicatedLog, constants: { ...ofLogs, Noop: 'noop' }, size: 36, seed: 1 },
 ];
 

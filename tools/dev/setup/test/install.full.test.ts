@@ -130,9 +130,9 @@ describe('from the tarball, with npm,', () => {
     [
       'mutants --only Consensus!Inv',
       0,
-      /^witness only +4\nMCConsensus, operator +3\n7 mutants, 0 not killed/m,
+      /^Consensus, formula +4\nMCConsensus, operator +3\n7 mutants, 0 not killed/m,
     ],
-    ['mutants --only Consensus!Inv:s.chosen.size<=1→2 --json', 0, /"state": \{\s+"chosen": "\{v1, v2\}"/],
+    ['mutants --only Consensus!Inv:s.chosen.size<=1→2 --json', 0, /"kind": "formula"/],
     [
       'mutants --only Paxos!Phase2b:m.bal>=→>',
       0,

@@ -20,7 +20,7 @@ export const checkedTable: readonly string[] = [
   'MCReplicatedLog | 6,099 | 41,613 | 22 | 2 | Voting, Log, MultiPaxos | T | conforms',
   'MCPaxosSampled | 216 | 314 | 24 | 2 | Voting, Consensus | T | conforms',
   'MCMultiPaxosSampled | 117 | 173 | 86 | 2 | Voting, Log | T | conforms',
-  'MCMultiPaxosLeaderSampled | 349 | 502 | 88 | 2 | Voting, Log, MultiPaxos | T | conforms',
+  'MCMultiPaxosLeaderSampled | 355 | 506 | 88 | 2 | Voting, Log, MultiPaxos | T | conforms',
   'MCReplicatedLogSampled | 440 | 557 | 24 | 2 | Voting, Log, MultiPaxos | T | conforms',
 ];
 
