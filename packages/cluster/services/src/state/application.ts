@@ -1,5 +1,6 @@
 import { RuntimeError } from '@synod/runtime';
 import { formatValue } from '@synod/runtime/internal';
+import { catchRejection } from '../util/async.js';
 
 /** The version of every new cluster, and of a state machine that declares none. */
 export const firstVersion = 1;
@@ -153,7 +154,7 @@ export type AcceptsVersion = { readonly machineVersion?: never } | Partial<Versi
 export function createApplication(create: () => StateMachine): StateMachine {
   if (typeof create !== 'function')
     throw new RuntimeError('bad-option', 'Expected a factory function that creates the state machine.');
-  const application = create();
+  const application = catchRejection(create());
   if (typeof Object(application).apply !== 'function')
     throw new RuntimeError(
       'bad-option',

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { encodeData } from '../protocol/data.js';
 import { toRejection } from '../protocol/results.js';
+import { catchRejection } from '../util/async.js';
 import { unorderedDigest } from './unordered-digest.js';
 
 /** How a call of the application ended. */
@@ -8,7 +9,7 @@ type Completion<T = unknown> = { readonly answer: T } | { readonly thrown: unkno
 
 export function attempt<T>(work: () => T): Completion<T> {
   try {
-    return { answer: work() };
+    return { answer: catchRejection(work()) };
   } catch (thrown) {
     return { thrown };
   }

@@ -107,7 +107,7 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
   };
 }
 
-/** The methods that change the state without a result to compare. */
+/** The methods that change the state without a result to compare. If one returns a promise, the caller handles it. */
 function repeatedMethods(
   application: StateMachine,
   shadow: ShadowInstance,
@@ -115,19 +115,19 @@ function repeatedMethods(
 ): Pick<StateMachine, 'migrate' | 'renumber' | 'ended'> {
   return {
     migrate(version) {
-      // The caller rejects a promise.
       const result = application.migrate?.(version);
       onSwitch(version);
       shadow.enqueue((instance) => void attempt(() => instance.migrate?.(version)));
       return result;
     },
     renumber(offset, cause) {
-      application.renumber?.(offset, cause);
-      shadow.enqueue((instance) => instance.renumber?.(offset, cause));
+      const result = application.renumber?.(offset, cause);
+      shadow.enqueue((instance) => void attempt(() => instance.renumber?.(offset, cause)));
+      return result;
     },
     ended(...args) {
       try {
-        application.ended?.(...args);
+        return application.ended?.(...args);
       } finally {
         // The primary instance throws the same error, and that one is reported.
         shadow.enqueue((instance) => void attempt(() => instance.ended?.(...args)));

@@ -2,6 +2,7 @@ import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
 import { CommandRejectedError } from '../protocol/errors.js';
 import { maxResultBytes, resultSizeProblem } from '../protocol/messages.js';
 import { type Result, toRejection, unsendableResult } from '../protocol/results.js';
+import { catchRejection } from '../util/async.js';
 import { type CommandContext, optionalMethods, type StateMachine } from './application.js';
 import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
 
@@ -33,8 +34,8 @@ export function executeCommand(
     // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
     // members.
     const decoded = decodeData(Buffer.from(command));
-    if (isLowDisk && optionalMethods(application).allowedWhenDiskFull?.(decoded, context) !== true)
-      throw lowDiskRejection();
+    const isAllowed = !isLowDisk || optionalMethods(application).allowedWhenDiskFull?.(decoded, context);
+    if (catchRejection(isAllowed) !== true) throw lowDiskRejection();
     hasStarted = true;
     const answer = application.apply(decoded, context);
     result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };

@@ -3,6 +3,7 @@ import { decodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import type { Outcome } from '../protocol/results.js';
+import { catchRejection } from '../util/async.js';
 import type { ExtendedQueryContext, QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
 import { ApplyFailedError } from './apply-failure.js';
@@ -132,14 +133,17 @@ export function createStateMachine(
       state.index = index;
     },
     skip(count, cause) {
-      application.renumber?.(count, cause);
-      state.index = (state.index ?? 0) + count;
+      const index = (state.index ?? 0) + count;
+      catchRejection(application.renumber?.(count, cause), (error) =>
+        cause === 'restore' ? state.abandon(error) : options.onError?.(index, error),
+      );
+      state.index = index;
     },
     query(query) {
       failed.throwIfAborted();
       const { timeToLive, version } = state;
       const context: ExtendedQueryContext = { timeToLive, version, sessionBytes };
-      return application.query(query, context);
+      return catchRejection(application.query(query, context));
     },
     timeToLive: (session) => state.sessions.get(session)?.ttl,
     needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),
@@ -170,7 +174,9 @@ export function createStateMachine(
 function needsUpgrade(application: StateMachine, bytes: Uint8Array): boolean {
   const entry = application.needsUpgrade && decodeEntry(bytes);
   try {
-    return entry?.type === 'run' && application.needsUpgrade?.(decodeData(entry.command)) === true;
+    return (
+      entry?.type === 'run' && catchRejection(application.needsUpgrade?.(decodeData(entry.command))) === true
+    );
   } catch {
     // The command is malformed, which `apply` reports.
     return false;
@@ -189,8 +195,9 @@ function createApplier(
 
   const end = (session: number, index: number): void => {
     try {
-      if (table.close(session))
-        application.ended?.(session, index, ...versionArgument(application, state.version));
+      if (!table.close(session)) return;
+      const result = application.ended?.(session, index, ...versionArgument(application, state.version));
+      catchRejection(result, (error) => observer.onError?.(index, error));
     } catch (error) {
       if (isFatal(error, observer, true)) throw error;
       observer.onError?.(index, error);
@@ -342,13 +349,18 @@ function createSubscribers(
           throw error;
         }
       };
-      const stop = subscribe?.(query, deliver, end);
+      const stop = catchRejection(subscribe?.(query, deliver, end));
       if (stop === undefined)
         throw new CommandRejectedError('no-changes', 'this state machine does not support subscriptions.');
+      if (typeof stop !== 'function')
+        throw new CommandRejectedError(
+          'bad-answer',
+          '"subscribe" must be synchronous, and return a function.',
+        );
       subscribers.add(end);
       return () => {
         subscribers.delete(end);
-        stop();
+        catchRejection(stop());
       };
     },
     whileNotifying(apply, index, entry) {

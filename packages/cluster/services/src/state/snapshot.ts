@@ -1,6 +1,7 @@
 import { bytesOf } from '@synod/log/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
+import { catchRejection } from '../util/async.js';
 import { firstVersion, type StateMachine } from './application.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
 import type { SessionState } from './sessions.js';
@@ -142,7 +143,7 @@ function startSnapshot(
   version: number,
 ): Iterator<Uint8Array | string> | AsyncIterator<Uint8Array | string> {
   try {
-    const chunks = application.snapshot(...versionArgument(application, version));
+    const chunks = catchRejection(application.snapshot(...versionArgument(application, version)));
     if (!isIterable(chunks)) throw new TypeError(badChunksMessage);
     return Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
   } catch (error) {

@@ -1,4 +1,5 @@
 import { ServiceError } from '../protocol/errors.js';
+import { catchRejection } from '../util/async.js';
 import { firstVersion, type StateMachine } from './application.js';
 import { MigrationError } from './apply-failure.js';
 
@@ -33,10 +34,9 @@ export function switchVersion(state: { version: number }, application: StateMach
   while (state.version < version) {
     state.version += 1;
     try {
-      const result: unknown = application.migrate?.(state.version);
-      if (!(result instanceof Promise)) continue;
-      result.catch(() => {});
-      throw new TypeError('"migrate" returned a promise, but must be synchronous');
+      const result: unknown = catchRejection(application.migrate?.(state.version));
+      if (result instanceof Promise)
+        throw new TypeError('"migrate" returned a promise, but must be synchronous');
     } catch (cause) {
       throw new MigrationError(`"migrate" failed for version ${state.version} (${String(cause)})`, { cause });
     }
