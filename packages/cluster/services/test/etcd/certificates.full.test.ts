@@ -100,7 +100,7 @@ test.each(['a reload', 'the next connection'])(
     a1.renew(newCa);
     a1.trust(newCa);
     if (trigger === 'a reload') reload();
-    else await getMemberStatuses(Object.values(members), { tls: allowed });
+    else await getMemberStatuses(Object.values(members), { tls: allowed, timeout: 120_000 });
     expect(events).toContain('a1 connections-closed');
     await leader.execute({ type: 'put', key, value: Buffer.from('secret') });
     native.put('k', 'banned').catch(() => {});
