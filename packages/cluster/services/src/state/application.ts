@@ -1,6 +1,5 @@
 import { RuntimeError } from '@synod/runtime';
 import { formatValue } from '@synod/runtime/internal';
-import { catchRejection } from '../util/async.js';
 
 /** The version of every new cluster, and of a state machine that declares none. */
 export const firstVersion = 1;
@@ -23,7 +22,7 @@ export interface CommandContext {
    * true, commands must behave as they did in earlier versions.
    */
   readonly isOld?: boolean;
-  /** Undefined while `isOld` is true. */
+  /** Undefined while `isOld` is true, which it also is in a new cluster until a command `needsUpgrade`. */
   readonly sessions?: DetachedSessions | undefined;
 }
 
@@ -103,9 +102,9 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    */
   allowedWhenDiskFull?(command: Command, context?: CommandContext): boolean;
   /**
-   * Whether a command uses features that earlier versions of Synod lack and must reject. Before the first such command,
-   * the members agree that all of them have upgraded, after which none can downgrade. Until all members have upgraded,
-   * the command fails with `too-old`.
+   * Whether a command uses features that earlier versions of Synod lack, such as `context.sessions`. Before the first such
+   * command, the members agree that all of them have upgraded, after which none can downgrade. Until they can agree,
+   * `apply` still receives the command and must reject it. The caller then gets `too-old`.
    */
   needsUpgrade?(command: Command): boolean;
   /** Called when a session is closed or expires, at the same log index on all members. */
@@ -149,6 +148,12 @@ interface VersionedMethods {
 
 /** A state machine that sets `machineVersion` must accept the version. */
 export type AcceptsVersion = { readonly machineVersion?: never } | Partial<VersionedMethods>;
+
+/** Returns a method's result. If the method is async by mistake, an unhandled rejection would end the process. */
+export function catchRejection<T>(result: T, onRejected: (error: unknown) => void = () => {}): T {
+  if (result instanceof Promise) result.catch(onRejected);
+  return result;
+}
 
 /** Calls the factory and checks its result, for JavaScript callers. @throws RuntimeError `bad-option` */
 export function createApplication(create: () => StateMachine): StateMachine {

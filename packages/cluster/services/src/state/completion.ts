@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { encodeData } from '../protocol/data.js';
 import { toRejection } from '../protocol/results.js';
-import { catchRejection } from '../util/async.js';
+import { catchRejection } from './application.js';
 import { unorderedDigest } from './unordered-digest.js';
 
 /** How a call of the application ended. */

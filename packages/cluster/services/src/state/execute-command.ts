@@ -2,8 +2,7 @@ import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
 import { CommandRejectedError } from '../protocol/errors.js';
 import { maxResultBytes, resultSizeProblem } from '../protocol/messages.js';
 import { type Result, toRejection, unsendableResult } from '../protocol/results.js';
-import { catchRejection } from '../util/async.js';
-import { type CommandContext, optionalMethods, type StateMachine } from './application.js';
+import { type CommandContext, catchRejection, optionalMethods, type StateMachine } from './application.js';
 import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
 
 export interface ErrorPolicy {
@@ -37,8 +36,8 @@ export function executeCommand(
     const isAllowed = !isLowDisk || optionalMethods(application).allowedWhenDiskFull?.(decoded, context);
     if (catchRejection(isAllowed) !== true) throw lowDiskRejection();
     hasStarted = true;
-    const answer = application.apply(decoded, context);
-    result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };
+    const answer = catchRejection(application.apply(decoded, context));
+    result = answer instanceof Promise ? rejectAsyncResult() : { answer };
   } catch (error) {
     if (!(error instanceof CommandRejectedError)) {
       if (isFatal(error, observer, hasStarted)) throw error;
@@ -81,8 +80,7 @@ function lowDiskRejection(): CommandRejectedError {
 }
 
 /** Rejects a promise returned by `apply`, because asynchronous work would run in a different order on each member. */
-function rejectAsyncResult(promise: Promise<unknown>): Result {
-  promise.catch(() => {});
+function rejectAsyncResult(): Result {
   const message = '"apply" returned a promise: all of a command must be done when it returns.';
   return { refused: { code: 'bad-answer', message } };
 }

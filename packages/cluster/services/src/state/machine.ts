@@ -1,12 +1,11 @@
 import { RuntimeError } from '@synod/runtime';
-import { decodeData } from '../protocol/data.js';
+import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
-import type { Outcome } from '../protocol/results.js';
-import { catchRejection } from '../util/async.js';
+import { type Outcome, rejectionIn } from '../protocol/results.js';
 import type { ExtendedQueryContext, QueryContext, StateMachine } from './application.js';
-import { optionalMethods } from './application.js';
-import { ApplyFailedError } from './apply-failure.js';
+import { catchRejection, optionalMethods } from './application.js';
+import { ApplyFailedError, upgradeAdvice } from './apply-failure.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
 import { type OwnDigest, ownDigestOf } from './equality.js';
 import { type ErrorPolicy, executeCommand, isFatal } from './execute-command.js';
@@ -105,12 +104,6 @@ export function createStateMachine(
   const { failure = new AbortController() } = options;
   const { signal: failed } = failure;
   const subscribers = createSubscribers(application, failed, options);
-  const fail = (error: unknown, index: number): never => {
-    const reason = error instanceof UnsupportedVersionError ? error : new ApplyFailedError(error, index);
-    state.abandon(reason);
-    if (reason instanceof ApplyFailedError) options.onError?.(index, reason.cause);
-    throw reason;
-  };
   const sessionBytes = (): number =>
     chargedSessionBytes(state, quotaPolicyOf(application)?.usage().detachedLeases ?? 0);
   const state: SessionStateMachine = {
@@ -128,16 +121,19 @@ export function createStateMachine(
       try {
         subscribers.whileNotifying(applyEntry, index, entry);
       } catch (error) {
-        fail(error, index);
+        const isUnsupported = error instanceof UnsupportedVersionError;
+        const reason = isUnsupported ? error : new ApplyFailedError(error, index, !state.isUpgraded);
+        state.abandon(reason);
+        if (!isUnsupported) options.onError?.(index, reason.cause);
+        throw reason;
       }
       state.index = index;
     },
     skip(count, cause) {
-      const index = (state.index ?? 0) + count;
       catchRejection(application.renumber?.(count, cause), (error) =>
-        cause === 'restore' ? state.abandon(error) : options.onError?.(index, error),
+        cause === 'restore' ? state.abandon(error) : options.onError?.(state.index ?? 0, error),
       );
-      state.index = index;
+      state.index = (state.index ?? 0) + count;
     },
     query(query) {
       failed.throwIfAborted();
@@ -303,15 +299,21 @@ function discardResults({ cached }: SessionState, session: Session, upTo: number
   }
 }
 
-function lookUpOutcome({ sessions, ended }: SessionState, index: number, entry: Entry | undefined): Outcome {
+function lookUpOutcome(state: SessionState, index: number, entry: Entry | undefined): Outcome {
   if (entry?.type === 'open') return { type: 'open', session: index };
-  const session = subjectSession(entry, sessions);
+  const session = subjectSession(entry, state.sessions);
   if (session === undefined) return { type: 'not-executed' };
-  const record = sessions.get(session);
-  if (record === undefined) return { type: 'ended', last: ended.get(session) };
+  const record = state.sessions.get(session);
+  if (record === undefined) return { type: 'ended', last: state.ended.get(session) };
   if (entry?.type !== 'run') return { type: 'open', session };
   const answer = record.results.get(entry.sequence);
-  return answer === undefined ? { type: 'early' } : { type: 'answered', answer };
+  if (answer === undefined) return { type: 'early' };
+  const refused = state.isUpgraded ? undefined : rejectionIn(answer);
+  const advice = refused?.code === 'refused' && upgradeAdvice(refused.message);
+  if (!advice) return { type: 'answered', answer };
+  // Only the client's copy has the advice, because members compare checksums of the stored results.
+  const message = `${refused.message.replace(/\.$/, '')}. ${advice}`;
+  return { type: 'answered', answer: encodeData({ refused: { ...refused, message } }) };
 }
 
 /**
@@ -353,10 +355,7 @@ function createSubscribers(
       if (stop === undefined)
         throw new CommandRejectedError('no-changes', 'this state machine does not support subscriptions.');
       if (typeof stop !== 'function')
-        throw new CommandRejectedError(
-          'bad-answer',
-          '"subscribe" must be synchronous, and return a function.',
-        );
+        throw new CommandRejectedError('bad-answer', '"subscribe" must synchronously return a function.');
       subscribers.add(end);
       return () => {
         subscribers.delete(end);

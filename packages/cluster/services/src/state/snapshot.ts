@@ -1,8 +1,7 @@
 import { bytesOf } from '@synod/log/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
-import { catchRejection } from '../util/async.js';
-import { firstVersion, type StateMachine } from './application.js';
+import { catchRejection, firstVersion, type StateMachine } from './application.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
 import type { SessionState } from './sessions.js';
 import { versionArgument } from './versions.js';

@@ -1,6 +1,5 @@
 import { ServiceError } from '../protocol/errors.js';
-import { catchRejection } from '../util/async.js';
-import { firstVersion, type StateMachine } from './application.js';
+import { catchRejection, firstVersion, type StateMachine } from './application.js';
 import { MigrationError } from './apply-failure.js';
 
 export function supportedVersion({ machineVersion = firstVersion }: StateMachine): number {

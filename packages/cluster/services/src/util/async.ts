@@ -10,12 +10,6 @@ export function skipWhileRunning(work: () => Promise<void>): () => void {
   };
 }
 
-/** Returns a method's result. If the method is async by mistake, an unhandled rejection would end the process. */
-export function catchRejection<T>(result: T, onRejected: (error: unknown) => void = () => {}): T {
-  if (result instanceof Promise) result.catch(onRejected);
-  return result;
-}
-
 /** The longest timer delay. A longer one overflows and fires immediately. */
 export const maxTimerMs: number = 2 ** 31 - 1;
 
