@@ -13,13 +13,17 @@ export interface Authority {
   files(name: string): TlsFiles;
 }
 
-/** Runs the commands in docs/store/deployment.md that create a CA, and certificates for members a1 to a3 and a client. */
-export function authority(dir: string): Authority {
+/**
+ * Runs the commands in docs/store/deployment.md that create a CA, and certificates for members a1 to a3 and a client.
+ *
+ * @param prelude shell commands that run before all others
+ */
+export function authority(dir: string, prelude = ''): Authority {
   const [, section = ''] = readFileSync(deploymentGuide, 'utf8').split('\n## TLS certificates\n');
   const [, commands = ''] = /```sh\n(.*?)```/s.exec(section) ?? [];
   mkdirSync(dir, { recursive: true });
   const shell = (text: string): void => {
-    execFileSync('bash', ['-euc', text], { cwd: dir, stdio: 'pipe' });
+    execFileSync('bash', ['-euc', `${prelude}\n${text}`], { cwd: dir, stdio: 'pipe' });
   };
   shell(commands);
   const [issue = ''] = /^issue\(\) \{.*?^\}$/ms.exec(commands) ?? [];

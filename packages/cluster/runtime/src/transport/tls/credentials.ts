@@ -17,7 +17,7 @@ import { readAtMost } from '../../config/json-file.js';
 import { RuntimeError } from '../../error.js';
 import type { Address } from '../address.js';
 import type { Log, LogLine } from '../logging.js';
-import { chainsToAuthority, isRoot, TrustedConnections } from './trust.js';
+import { chainProblem, chainsToAuthority, isRoot, TrustedConnections } from './trust.js';
 
 /**
  * The PEM files with which a member or client authenticates. They are reloaded when they change: new connections use
@@ -237,6 +237,8 @@ function readCredentials(files: TlsFiles, member: string | undefined): Credentia
   // Peers would otherwise reject the certificate, with no local explanation.
   if (!chainsToAuthority(leaf, intermediates, authorities))
     reject(`it is not signed by any certificate authority in ${files.ca}`);
+  const rejection = chainProblem(leaf, authorities, intermediates);
+  if (rejection !== undefined) reject(rejection);
   const roots = authorities.filter(isRoot);
   const missingRoot =
     `${files.ca} lacks the self-signed root CA of ${files.cert}, and an intermediate CA alone is not trusted. ` +
@@ -254,7 +256,7 @@ function readCredentials(files: TlsFiles, member: string | undefined): Credentia
   return { options, context: createSecureContext(options), authorities, warning };
 }
 
-function readCertificates(file: string): readonly X509Certificate[] {
+function readCertificates(file: string): X509Certificate[] {
   const blocks = readText(file).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
   if (blocks === null) throw new RuntimeError('certificate', `${file} does not contain a PEM certificate.`);
   return blocks.map((block) => parsePem(file, () => new X509Certificate(block)));

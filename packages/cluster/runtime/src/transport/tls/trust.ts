@@ -22,6 +22,23 @@ export function chainsToAuthority(
   );
 }
 
+const isCurrent = ({ validFrom, validTo }: X509Certificate): boolean =>
+  Date.parse(validFrom) <= Date.now() && Date.now() <= Date.parse(validTo);
+
+/** Why OpenSSL would reject a chain. It tries only the first matching issuer, and within a file prefers current ones. */
+export function chainProblem(subject: X509Certificate, ...files: X509Certificate[][]): string | undefined {
+  const candidates = files.flatMap((cas) => [...cas.filter(isCurrent), ...cas]);
+  const issuer = candidates.find((ca) => subject.checkIssued(ca));
+  if (issuer === undefined) return undefined;
+  const name = `"${issuer.subject.replaceAll('\n', ', ')}"`;
+  if (!subject.verify(issuer.publicKey))
+    return `two CAs have the name ${name}, and OpenSSL tries only the wrong one, because no key identifier tells them apart. Issue the certificate with "authorityKeyIdentifier=keyid", or give the new CA another name`;
+  if (!isCurrent(issuer)) return `its CA ${name} is valid only from ${issuer.validFrom} to ${issuer.validTo}`;
+  if (issuer.checkIssued(issuer)) return undefined;
+  if (!issuer.ca) return `its issuer ${name} is not a CA, which needs "basicConstraints=CA:TRUE"`;
+  return chainProblem(issuer, ...files.map((cas) => cas.filter((ca) => ca !== issuer)));
+}
+
 /** The certificate at the other end of a connection. */
 interface Remote {
   readonly fingerprint: string;
