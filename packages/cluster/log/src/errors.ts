@@ -1,3 +1,5 @@
+import { RuntimeError } from '@synod/runtime';
+
 /** The reason why a proposal or a read barrier failed. */
 export type LogErrorCode =
   /** The command was not executed and never will be. It is safe to retry. */
@@ -49,4 +51,12 @@ export function outcomeError(member: string, type: 'not-executed' | 'unknown'): 
         `${member} could not determine whether the command was or will be executed. ` +
           'Check the replicated log before retrying.',
       );
+}
+
+export function isDiskFull(error: unknown): boolean {
+  return error instanceof RuntimeError && error.code === 'disk-full';
+}
+
+export function ignoreDiskFull(error: unknown): void {
+  if (!isDiskFull(error)) throw error;
 }

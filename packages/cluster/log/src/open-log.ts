@@ -7,6 +7,7 @@ import type { Configuration, ConfigurationStart, MemberChange } from './configur
 import { waitToJoin } from './configuration/join.js';
 import { openReconfigurableLog, type ReconfigurableLog } from './configuration/reconfigurable-log.js';
 import { barrierError, lengthError, outcomeError } from './errors.js';
+import { FormatVersion } from './member/format.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
 import { recoveryPointOf } from './recovery/recovery-point.js';
@@ -133,6 +134,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
       disk,
       logStart: joined?.logStart ?? stored?.logStart,
       applyStream,
+      format: new FormatVersion(options, log),
       log,
       traceQueue,
       fail,
@@ -236,7 +238,11 @@ function createLogApi(
 
 const reclaimers = new WeakMap<ReplicatedLog, () => Promise<void>>();
 
-/** Takes a snapshot, and resolves when the files that it replaces are gone. It may never settle if the log stops. */
+/**
+ * Takes a snapshot, and resolves when the files that it replaces are gone. It may never settle if the log stops.
+ *
+ * @throws RuntimeError `disk-full` if the snapshot does not fit
+ */
 export async function reclaimSpace(log: ReplicatedLog): Promise<void> {
   await reclaimers.get(log)?.();
 }

@@ -32,6 +32,14 @@ export interface MemberStatus {
   readonly full?: true;
   /** Set while too few members have free disk space. Only writes that cannot grow the state should be accepted. */
   readonly short?: true;
+  /** The other members whose disks are nearly full, if any. */
+  readonly fullPeers?: readonly string[];
+  /** The format version of the member's data, which only rises. Releases up to 1.5.0 omit it. */
+  readonly formatVersion?: number;
+  /** The oldest release of Synod that can open the member's data directory, such as `1.5.0`. */
+  readonly oldestRelease?: string;
+  /** The members that get no entries from this one, because their release cannot read its format, if any. */
+  readonly tooOld?: readonly string[];
   /**
    * The highest WAL record version that all members are known to support: 2 enables membership changes, 3 service
    * upgrades, 4 the key-value store's settings, 5 quarantine and the quota on leases and sessions, and 6 a compaction

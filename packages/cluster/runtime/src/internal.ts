@@ -18,6 +18,7 @@ export { type DiskSpace, diskSpaceOf } from './storage/free-space.js';
 export { createSerialQueue, type SerialQueue } from './storage/serial-queue.js';
 export { type SyncMethod, syncMethodOf } from './storage/sync-evidence.js';
 export { encodeAll, totalLength, WriteQueue } from './storage/write-queue.js';
+export { type ObservedChannel, onDisconnect } from './transport/byte-channel.js';
 export { connectionLimiter, type GuardedPort } from './transport/connection-limiter.js';
 export { createRateLimitedLog } from './transport/logging.js';
 export {

@@ -1,6 +1,11 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
-import { type RecoveryPoint, reclaimSpace, recoveryPointOption } from '@synod/log/internal';
+import {
+  applicationFormat,
+  type RecoveryPoint,
+  reclaimSpace,
+  recoveryPointOption,
+} from '@synod/log/internal';
 import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
@@ -30,6 +35,7 @@ import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
 import { withInitialSwitch } from './server/version-switch.js';
 import type { AcceptsVersion, StateMachine } from './state/application.js';
+import { formatOf } from './state/format.js';
 import { quotaPolicyOf } from './state/quota.js';
 import { deepCopy } from './util/deep-copy.js';
 
@@ -125,6 +131,7 @@ export async function openMember<Command, Result, Query, Reply>(
   extend?: (service: Service, stopped: Promise<void>) => Service,
   metrics?: AdditionalMetrics,
   applicationTrace?: TraceRecords,
+  ownFormat?: Parameters<typeof formatOf>[1],
 ): Promise<OpenedMember<Command, Result, Query, Reply>> {
   const logOptions = toLogOptions(rawOptions);
   const options = withCurrentOptionNames(rawOptions);
@@ -148,6 +155,7 @@ export async function openMember<Command, Result, Query, Reply>(
     ...tracing.logOptions,
     ...versions.logOptions(() => service?.readBarrier()),
     ...recoveryPointOption(point),
+    ...{ [applicationFormat]: formatOf(state, ownFormat) },
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],

@@ -10,13 +10,14 @@ import type { ReplicateOptions } from './server/options.js';
 import type { Service } from './server/service.js';
 import { createTraceRecords, type DigestState } from './server/trace-records.js';
 import type { StoreCommand, StoreQuery, StoreReply, StoreResult } from './store/commands.js';
+import { storeFormat } from './store/format.js';
 import { digestStore } from './store/live-digest.js';
 import { reportAlarms } from './store/server/alarms.js';
 import { splitSettings } from './store/server/configured-settings.js';
 import { maintainStore } from './store/server/maintenance.js';
 import { maxStoreCommandBytes } from './store/settings.js';
 import type { State } from './store/state.js';
-import { stateQuery, type store, storeV2 } from './store/state-machine.js';
+import { stateQuery, store } from './store/state-machine.js';
 import { sampleWatches } from './store/watch/trace/sampler.js';
 
 export type StoreMember = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
@@ -98,16 +99,14 @@ async function startStore(
   } as ReplicateOptions;
   const trace = createTraceRecords(options, ['watches'], digestState);
   const takeSnapshot = (): void => member?.takeSnapshot();
-  // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
-  // later commands and get different results.
-  const create = (): unknown => storeV2(() => setImmediate(takeSnapshot));
   const opened = await openMember(
-    create as typeof store,
+    store,
     options,
     (base, stopped) =>
       reportAlarms(maintainStore(sampleWatches(base), settings, log, stopped, takeSnapshot), log, stopped),
     server?.metrics,
     trace,
+    storeFormat,
   ).catch(async (error: unknown) => {
     await server?.close();
     throw error;

@@ -6,6 +6,7 @@ import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
 import { recoveryPointOf } from '../recovery/recovery-point.js';
 import { SnapshotManager } from '../snapshots/manager.js';
+import { marginOf, noSpaceError } from '../snapshots/space.js';
 import { logDirectoryOf } from '../storage/member-disk.js';
 import { isSyncSource } from '../storage/sync-report.js';
 import type { LogStore } from '../store.js';
@@ -133,21 +134,20 @@ function monitorDiskSpace(
   });
 }
 
-/**
- * Whether an incoming snapshot fits on disk. It may use part of the reserved space, because the quorum may need this
- * member, and the snapshot replaces the member's log.
- */
-async function hasSpaceFor({ freeBytes, options }: MemberOptions, bytes: number): Promise<boolean> {
-  const available = (await freeBytes().catch(() => undefined)) ?? Infinity;
-  return available >= bytes + (options.reserve ?? defaults.reserveBytes) / 4;
+function freeBytesOf({ freeBytes }: MemberOptions): Promise<number> {
+  return freeBytes().then(
+    (bytes) => bytes ?? Infinity,
+    () => Infinity,
+  );
 }
 
-/** The disk is measured only periodically, and a snapshot that does not fit stops the member. */
-async function makeRoomFor({ freeBytes, options }: MemberOptions, bytes: number): Promise<void> {
-  const point = recoveryPointOf(options);
+/** The disk is measured only periodically, and the files of a recovery point give way to a snapshot. */
+async function makeRoomFor(context: MemberOptions, bytes: number): Promise<void> {
+  const point = recoveryPointOf(context.options);
   if (point === undefined) return;
-  const available = (await freeBytes().catch(() => undefined)) ?? Infinity;
-  if (available < bytes) await point.makeRoom(bytes - available, () => {});
+  const free = await freeBytesOf(context);
+  const missingBytes = bytes + marginOf(free) - free;
+  if (missingBytes > 0) await point.makeRoom(missingBytes, () => {});
 }
 
 /**
@@ -160,18 +160,24 @@ export function createComponents(
   context: MemberOptions,
   perform: (effect: ExternalEffect) => void,
 ): readonly [Components, LogStep] {
-  const { cluster, options, store, handshake, fail } = context;
+  const { cluster, options, store, handshake, format, fail } = context;
   const { id, snapshot, snapshotEvery = defaults.snapshotEveryBytes } = options;
   const { recorder, replica, start } = recoverReplica(context);
   const recoveredIndex = replica.status.index;
-  const peers = createPeers(context, recorder);
+  const versions = createVersionTracker(
+    cluster.acceptors.filter((other) => other !== id),
+    (other, message) => peers.send(other, message),
+  );
+  const peers: Peers = createPeers(context, recorder, versions);
   const requests = createPendingRequests();
   const beforeSync = (): void => {
     // A rotating trace may lag behind the WAL by at most the promises and votes that one fsync writes.
     if (options.rotatingTrace !== undefined) recorder.flush();
     handshake.persistPositionsIfDue();
   };
-  const host = new Host({ id, replica, store, recorder, perform, fail, beforeSync });
+  format.open(store);
+  const beforeAppend = format.beforeAppend.bind(format);
+  const host = new Host({ id, replica, store, recorder, perform, fail, beforeAppend, beforeSync });
   const snapshots = new SnapshotManager({
     store,
     host,
@@ -185,7 +191,16 @@ export function createComponents(
     maySend: () => maySendSnapshot(context, recoveredIndex),
     flushTrace: () => recorder.flush(),
     executed: () => replica.status.slot,
-    hasSpaceFor: (bytes) => hasSpaceFor(context, bytes),
+    freeBytes: () => freeBytesOf(context),
+    isPausedForSpace: (): boolean => diskSpace.isPausedForSpace,
+    onPostponed: () =>
+      context.log({
+        level: 'warn',
+        event: 'snapshot-postponed',
+        fields: {},
+        message: noSpaceError().message,
+      }),
+    onCommit: (slot) => format.onSnapshot(store, slot),
     makeRoomFor: (bytes) => makeRoomFor(context, bytes),
     onIdle: () => context.applyStream.retrySnapshot(),
     fail,
@@ -194,13 +209,10 @@ export function createComponents(
     open: () => snapshots.open(),
     onSlotApplied(meta, bytes) {
       recorder.onApplied?.(meta.slot);
+      if (format.onApplied(store, meta.slot)) context.applyStream.takeSnapshot();
       return snapshots.maybeSnapshot(meta, bytes);
     },
   };
-  const versions = createVersionTracker(
-    cluster.acceptors.filter((other) => other !== id),
-    (other, message) => peers.send(other, message),
-  );
   const diskSpace = monitorDiskSpace(context, { versions, snapshots });
   const filter = createInputFilter(context, host, requests, {
     // A leader that is low on disk space pauses only after it has transferred leadership.

@@ -15,6 +15,7 @@ export interface HostOptions {
   readonly recorder: Pick<MemberTrace, 'observe' | 'onInput'>;
   /** Runs an effect. Its trace event is already buffered, but the trace must be flushed before anything is sent. */
   readonly perform: (effect: ExternalEffect) => void;
+  readonly beforeAppend?: (records: LogStep['records']) => void;
   readonly beforeSync: () => void;
   /** Called when the disk, the trace or an effect has failed. No effect runs afterwards. */
   readonly fail: (error: unknown) => void;
@@ -132,6 +133,7 @@ export class Host {
     for (const effect of atOnce) immediate.push(effect);
     if (onDone !== undefined) immediate.push({ type: 'call', call: onDone });
     if (records.length > 0) {
+      this.#options.beforeAppend?.(records);
       this.#options.store.append(records);
       this.#appended += records.length;
     }

@@ -1,5 +1,7 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
+import { onDisconnect } from '@synod/runtime/internal';
+import { recoveryPointOf } from '../recovery/recovery-point.js';
 import type { BallotPosition, MemberStatus } from '../status.js';
 import { purged } from '../storage/purge.js';
 import { timingOf } from '../timing.js';
@@ -93,6 +95,9 @@ export function startMember(context: MemberOptions): Member {
   const updateEligibility = trackEligibility(context, components);
   const tickTrace = createTraceTicker(context, components, peerIds);
   const finalSnapshot = new FinalSnapshot(context, components);
+  context.channel[onDisconnect] = (peer) => versions.onDisconnect(peer);
+  // The peers send no entries until they have this announcement.
+  versions.tick(false);
   let now = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
@@ -103,7 +108,8 @@ export function startMember(context: MemberOptions): Member {
     transfers.tick();
     versions.tick(components.diskSpace.isFull);
     now += 1;
-    if (now % diskCheckTicks === 0) void components.diskSpace.check();
+    context.format.report();
+    if (now % diskCheckTicks === 1) void checkDiskSpace(context, components, peerIds);
     const shouldNotLead = components.diskSpace.isPausedForSpace || isQuarantined(context, id);
     if (shouldNotLead && replica.status.role === 'leading') transferLeadership(context, components);
     requestInitialSnapshot(components, peerIds, now);
@@ -143,6 +149,7 @@ export function startMember(context: MemberOptions): Member {
     takeFinalSnapshot: () => finalSnapshot.take(),
     async stop(failure) {
       clearInterval(ticker);
+      context.format.report();
       host.stop();
       requests.abandonAll();
       await components.snapshots.stop();
@@ -160,6 +167,20 @@ async function untilReclaimed({ snapshots, host }: Components): Promise<void> {
   // The old segments become obsolete when the checkpoint is durable.
   await host.flush();
   await purged();
+}
+
+async function checkDiskSpace(
+  { applyStream, options }: MemberOptions,
+  { diskSpace, snapshots, peers, host }: Components,
+  peerIds: readonly NodeId[],
+): Promise<void> {
+  await diskSpace.check();
+  if (await snapshots.shouldRetry()) applyStream.takeSnapshot();
+  // A paused member applies no deletions, so only a peer's smaller snapshot can free its data. But that would end a
+  // recovery point, which a doubt may need.
+  const hasDoubt = recoveryPointOf(options)?.notes.doubt !== undefined;
+  if (diskSpace.isPausedForSpace && !hasDoubt && !host.isStopped)
+    for (const peer of peerIds) peers.send(peer, { type: 'want' });
 }
 
 /** Asks the peers in turn, for as long as this member has no state. */
@@ -217,10 +238,10 @@ function handlePeerMessage(
       return filter.step({ type: 'message', from, message: message.message });
     case 'versions':
       return versions.receive(from, message);
-    case 'want': // A new member requests its initial snapshot.
+    case 'want': // The sender is new, or is paused for lack of space.
       if (!hasState(components)) return;
       snapshots.offer(from);
-      if (!snapshots.hasSnapshot) context.applyStream.takeSnapshot();
+      if (!snapshots.hasSnapshot && !snapshots.isPostponed) context.applyStream.takeSnapshot();
       return;
     case 'gone-on': // The next configuration has committed its first slot.
       return context.onSuccessorActive();
@@ -229,7 +250,7 @@ function handlePeerMessage(
     case 'offer': // Snapshot transfer.
     case 'pull':
     case 'piece':
-      if (!filter.isPaused) snapshots.transfers.receive(from, message);
+      if (!context.applyStream.isBehind) snapshots.transfers.receive(from, message);
   }
 }
 
@@ -276,12 +297,15 @@ function ballotPositionOf(
 }
 
 function statusOf(
-  { options, cluster, configuration, applyStream, handshake }: MemberOptions,
+  { options, cluster, configuration, applyStream, handshake, format }: MemberOptions,
   components: Components,
 ): MemberStatus {
   const { role, leader, ballot, slot, index, base, members } = components.replica.status;
   const { incoming } = components.snapshots.transfers;
   const { heartbeatIntervalMs, electionTimeoutMs, reachableTicks } = timingOf(options);
+  const { diskFullByPeer } = components.versions;
+  const fullPeers = cluster.acceptors.filter((peer) => diskFullByPeer.get(peer));
+  const tooOld = cluster.acceptors.filter((peer) => components.peers.isTooOld(peer));
   return {
     member: options.id,
     cluster: cluster.name,
@@ -299,6 +323,10 @@ function statusOf(
     ...(components.filter.isPaused ? { paused: true as const } : {}),
     ...(components.diskSpace.isFull ? { full: true as const } : {}),
     ...(components.diskSpace.isQuorumLowOnSpace ? { short: true as const } : {}),
+    ...(fullPeers.length > 0 && { fullPeers }),
+    formatVersion: format.version,
+    oldestRelease: format.oldestRelease,
+    ...(tooOld.length > 0 && { tooOld }),
     // The highest WAL format version that the members have in common.
     ledger: components.versions.commonRecordVersion(
       members.map((member) => ({ id: member.id, isReachable: member.silence < reachableTicks })),

@@ -1,9 +1,10 @@
-import type { ByteChannel, NodeLog } from '@synod/runtime';
-import type { Handshake } from '@synod/runtime/internal';
+import type { NodeLog } from '@synod/runtime';
+import type { Handshake, ObservedChannel } from '@synod/runtime/internal';
 import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStore } from '../store.js';
 import type { TraceQueue } from '../trace/trace-queue.js';
+import type { FormatVersion } from './format.js';
 
 /** The dependencies of a member for one membership configuration. */
 export interface MemberOptions extends Pick<Members, 'cluster'> {
@@ -12,9 +13,10 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly configuration: number;
   readonly store: LogStore;
   readonly applyStream: ApplyStream;
+  readonly format: FormatVersion;
   /** Returns the free disk space in bytes, or undefined if it is unknown. */
   readonly freeBytes: () => Promise<number | undefined>;
-  readonly channel: ByteChannel;
+  readonly channel: ObservedChannel;
   readonly handshake: Handshake;
   readonly log: NodeLog;
   /** Set if the member records a rotating trace. */

@@ -1,28 +1,58 @@
 import type { VectorClock } from '@synod/recorder';
 import { CodecError, type LogMessage } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
+import type { LogLine } from '@synod/runtime';
 import { createRateLimitedLog } from '@synod/runtime/internal';
+import { supportedFormat } from '../storage/format.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 import type { MemberOptions } from './options.js';
+import type { VersionTracker } from './versions.js';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.js';
 
-/** Exchanges messages with the other members. */
+/** Exchanges messages with the other members. One whose release is too old for the log is treated as partitioned. */
 export interface Peers {
   /** Sends a message. The trace is flushed first, so a crash cannot lose an action that a peer has observed. */
   send(to: NodeId, message: PeerMessage): void;
   /** Decodes a message. Returns undefined if it is malformed or its sender is not accepted; it then counts as lost. */
   read(from: NodeId, bytes: Uint8Array): PeerMessage | undefined;
+  /** Whether a peer has announced a release that cannot read the log. */
+  isTooOld(peer: NodeId): boolean;
 }
 
+/** The messages with entries, a state or a read index. An election needs no others until announcements have arrived. */
+const typesWithData: ReadonlySet<string> = new Set([
+  '1b',
+  '2a',
+  'chosen',
+  'request',
+  'answer',
+  'offer',
+  'piece',
+]);
+
 export function createPeers(
-  { cluster, channel, store, handshake, log }: MemberOptions,
+  { cluster, channel, store, handshake, log, format }: MemberOptions,
   recorder: MemberTrace,
+  versions: Pick<VersionTracker, 'announcedBy'>,
 ): Peers {
   const members = cluster.acceptors;
   const logRateLimited = createRateLimitedLog(log);
   const encode = createEncoder(members, () => store.origin.position);
+  const isTooOld = (peer: NodeId): boolean => (versions.announcedBy(peer) ?? Infinity) < format.version;
+  const maySend = (to: NodeId, sent: PeerMessage): boolean => {
+    const message = sent.type === 'log' ? sent.message : sent;
+    if (!typesWithData.has(message.type)) return sent.type !== 'log' || !isTooOld(to);
+    const announced = versions.announcedBy(to) ?? 1;
+    if (announced >= supportedFormat) return true;
+    return (
+      announced >=
+      (message.type === 'request' && message.command ? format.with(message.command) : format.version)
+    );
+  };
   return {
+    isTooOld,
     send(to, message) {
+      if (!maySend(to, message)) return;
       recorder.flush();
       channel.send(to, encode(message, recorder.stamp()));
     },
@@ -34,7 +64,9 @@ export function createPeers(
         if (envelope?.clock !== undefined || envelope?.message.type === 'log')
           recorder.receive(from, envelope.clock);
         if (envelope !== undefined) handshake.recordPosition(from, envelope.position);
-        return envelope?.message;
+        if (envelope?.message.type === 'versions' && envelope.message.ledger < format.version)
+          logRateLimited(`too old ${from}`, tooOldLine(from, format.version));
+        return envelope?.message.type === 'log' && isTooOld(from) ? undefined : envelope?.message;
       } catch (error) {
         if (!(error instanceof CodecError || error instanceof RangeError)) throw error;
         const fields = { node: from, detail: error.message };
@@ -43,6 +75,11 @@ export function createPeers(
       }
     },
   };
+}
+
+function tooOldLine(node: NodeId, version: number): LogLine & { readonly message: string } {
+  const message = `${node} gets no entries, because its release cannot read format version ${version}. Upgrade ${node}`;
+  return { level: 'error', event: 'member-too-old', fields: { node }, message };
 }
 
 /** Encodes messages. A phase 2a message goes to several members, so its encoding is cached. */

@@ -1,4 +1,5 @@
 import type { NodeId } from '@synod/roles';
+import { supportedFormat } from '../storage/format.js';
 import type { PeerMessage, Versions } from './wire.js';
 
 /**
@@ -8,7 +9,7 @@ import type { PeerMessage, Versions } from './wire.js';
  * Record version 5 adds the quarantine of a diverged member, and counts leases and sessions against the store's quota.
  * Record version 6 lets the store drop the previous values of its compaction revision.
  */
-const ownVersions: Versions = { wire: 2, ledger: 6 };
+const ownVersions: Versions = { wire: 2, ledger: supportedFormat };
 
 /** Periodically exchanges supported versions and disk status with the peers. */
 export interface VersionTracker {
@@ -20,13 +21,16 @@ export interface VersionTracker {
    */
   tick(isFull: boolean): void;
   receive(from: NodeId, message: PeerMessage & { readonly type: 'versions' }): void;
+  /** Call it when a connection to or from a peer has closed. Each side then needs a new announcement. */
+  onDisconnect(peer: NodeId): void;
+  /** The record version that a peer has announced since it last connected, however long ago. */
+  announcedBy(peer: NodeId): number | undefined;
   /** The versions that a member supports, or version 1 if it has not reported them recently. */
   versionsOf(member: NodeId): Versions;
   /**
-   * The highest record version that all members support. An unreachable member may restart on its old release, which
-   * would ignore the records that it cannot read. After a membership change, every member supports at least version 2.
-   * Versions 3 and above require every member to be reachable now, because nothing on an unreachable member's disk
-   * prevents a downgrade.
+   * The highest record version that all members support. After a membership change, every member supports at least
+   * version 2. Versions 3 and above require every member to be reachable now: one that came back on its old release
+   * would get no entries.
    */
   commonRecordVersion(
     members: readonly { readonly id: NodeId; readonly isReachable: boolean }[],
@@ -53,17 +57,27 @@ export function createVersionTracker(
   let announcedFull = false;
   const recent = (): readonly (readonly [NodeId, Versions & { readonly isFull: boolean }])[] =>
     [...reported].filter(([, { receivedAt }]) => now - receivedAt <= expiryTicks);
+  const announceTo = (peer: NodeId): void =>
+    send(peer, { type: 'versions', ...ownVersions, isFull: announcedFull });
   const versionsOf = (member: NodeId): Versions => {
     const versions = new Map(recent()).get(member);
     return versions === undefined ? initialVersions : { wire: versions.wire, ledger: versions.ledger };
   };
   return {
     versionsOf,
+    onDisconnect(peer) {
+      const last = reported.get(peer);
+      if (last !== undefined) reported.set(peer, { ...last, receivedAt: -Infinity });
+      announceTo(peer);
+    },
+    announcedBy(peer) {
+      const last = reported.get(peer);
+      return last?.receivedAt === -Infinity ? undefined : last?.ledger;
+    },
     tick(isFull) {
       const hasChanged = isFull !== announcedFull;
       announcedFull = isFull;
-      if (hasChanged || now % announceTicks === 0)
-        for (const other of peerIds) send(other, { type: 'versions', ...ownVersions, isFull });
+      if (hasChanged || now % announceTicks === 0) for (const peer of peerIds) announceTo(peer);
       now += 1;
     },
     receive: (from, { wire, ledger, isFull }) =>

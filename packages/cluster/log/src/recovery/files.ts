@@ -18,14 +18,6 @@ const chunkBytes = 262_144;
 
 export const recoveryDirectoryName = 'recovery';
 
-export function isDiskFull(error: unknown): boolean {
-  return error instanceof RuntimeError && error.code === 'disk-full';
-}
-
-export function ignoreDiskFull(error: unknown): void {
-  if (!isDiskFull(error)) throw error;
-}
-
 /** Replaces the remedy for a corrupt snapshot, because the log does not need the files of a recovery point. */
 export function corruptionError(path: string, cause: unknown): unknown {
   if (!(cause instanceof RuntimeError && cause.code === 'damaged-snapshot')) return cause;

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDiskFull } from './files.js';
+import { isDiskFull } from '../errors.js';
 
 const retryMs = 250;
 

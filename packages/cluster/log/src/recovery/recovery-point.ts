@@ -2,15 +2,15 @@ import { rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { nodeDisk, RuntimeError } from '@synod/runtime';
+import { ignoreDiskFull, isDiskFull } from '../errors.js';
 import type { Chunks } from '../snapshots/chunks.js';
+import { noSpaceError } from '../snapshots/space.js';
 import { type SnapshotHeader, snapshotVersion } from '../storage/snapshot-file.js';
 import type { SnapshotMeta } from '../store.js';
 import {
   corruptionError,
   findLogSnapshot,
   findSnapshot,
-  ignoreDiskFull,
-  isDiskFull,
   isRecoveryFile,
   listStates,
   readChunks,
@@ -183,7 +183,8 @@ export class RecoveryPoint {
    */
   async adoptStop(): Promise<void> {
     const index = this.#stop;
-    if (!(await this.#adoptIfSpace(index))) this.#postponed.add(() => this.#adoptIfSpace(index));
+    if (!(await this.#adoptIfSpace(index).catch(ignoreDiskFull)))
+      this.#postponed.add(() => this.#adoptIfSpace(index));
   }
 
   /** Lets the next snapshot count as an ordinary one. */
@@ -289,11 +290,13 @@ export class RecoveryPoint {
         await commit();
         this.#compacted = Math.max(this.#compacted, index);
       } else {
+        if ((await this.host?.hasSpaceFor(this.#commandBytes)) === false) throw noSpaceError();
         await this.#save(index);
         await commit();
         [this.#compacted, this.#stop] = [index, 0];
         if (compaction !== undefined) this.#dropExpired(compaction);
-        await this.#save(index);
+        // Without space, the first journal stays, as after a crash.
+        if (await this.host?.hasSpaceFor(this.#commandBytes)) await this.#save(index).catch(ignoreDiskFull);
       }
       if (isNew) this.#taken = index;
     });
@@ -312,7 +315,7 @@ export class RecoveryPoint {
     return true;
   }
 
-  /** @returns false if the disk is too full. That must be known beforehand, because a failed write stops the log */
+  /** @returns false if the disk is too full */
   async #adoptIfSpace(index: number): Promise<boolean> {
     const isObsolete = (): boolean => this.#isClosed || index <= this.#compacted;
     if (isObsolete()) return true;

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { RuntimeError } from '@synod/runtime';
+import { expect, test, vi } from 'vitest';
 import { memoryLogDisk } from '../memory-store.js';
 import type { LogStore } from '../store.js';
 import type { Chunks } from './chunks.js';
@@ -26,6 +27,7 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
       },
       step: () => {},
       checkpoint: () => {},
+      flush: async () => {},
     },
     serialize: state,
     maySend: () => true,
@@ -36,7 +38,10 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
     send: () => {},
     flushTrace: () => {},
     executed: () => 9,
-    hasSpaceFor: async () => true,
+    freeBytes: async () => Infinity,
+    isPausedForSpace: () => false,
+    onPostponed: () => {},
+    onCommit: () => {},
     fail: (error) => failures.push(error),
     ...overrides,
   });
@@ -105,11 +110,11 @@ test('the size estimate for the next snapshot is the last snapshot plus the comm
   expect(manager.nextSize).toBe(3500);
 });
 
-test('a snapshot from another member is pulled only when it fits on the disk', async () => {
-  let freeBytes = 999;
+test('a snapshot from another member is pulled only when it fits and leaves space for the log', async () => {
+  let freeBytes = 1100;
   const sent: string[] = [];
   const { manager } = setup(() => [], {
-    hasSpaceFor: async (bytes) => bytes <= freeBytes,
+    freeBytes: async () => freeBytes,
     send: (_, { type }) => sent.push(type),
   });
   const offer = async (): Promise<void> => {
@@ -118,9 +123,103 @@ test('a snapshot from another member is pulled only when it fits on the disk', a
   };
   await offer();
   expect([sent, manager.nextSize]).toEqual([[], 1000]);
-  freeBytes = 1000;
+  freeBytes = 1200;
   await offer();
   expect(sent).toEqual(['pull']);
+});
+
+test.each([true, false])(
+  'a snapshot that does not fit is postponed until it may (concurrent: %s)',
+  async (isConcurrent) => {
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    let freeBytes = 2000;
+    const onPostponed = vi.fn<() => void>();
+    const { manager, reported, failures } = setup(() => Array.from({ length: 30 }, () => 'x'.repeat(100)), {
+      isConcurrent,
+      onPostponed,
+      freeBytes: async () => freeBytes,
+    });
+    expect(await manager.maybeSnapshot({ slot: 1, index: 1 }, 10)).toBe(true);
+    await expect(manager.idle()).rejects.toMatchObject({ code: 'disk-full' });
+    now.mockReturnValue(1);
+    expect([reported, onPostponed.mock.calls.length, await manager.shouldRetry()]).toEqual([[], 1, false]);
+    freeBytes = 3500;
+    expect(await manager.shouldRetry()).toBe(true);
+    await manager.maybeSnapshot({ slot: 1, index: 1 }, Infinity);
+    await manager.idle();
+    expect([reported, failures, await manager.shouldRetry()]).toEqual([[1], [], false]);
+  },
+);
+
+test('a snapshot that fits is taken, however large the previous one was', async () => {
+  let size = 3000;
+  const { manager, reported } = setup(() => ['x'.repeat(size)], {
+    isConcurrent: false,
+    freeBytes: async () => 2 * size,
+  });
+  await manager.maybeSnapshot({ slot: 1, index: 1 }, Infinity);
+  size = 100;
+  await manager.maybeSnapshot({ slot: 2, index: 2 }, Infinity);
+  expect(reported).toEqual([1, 2]);
+});
+
+test('a snapshot ends when another program fills the disk', async () => {
+  const measurements = [100e6, 99e6, 5e6];
+  let chunks = 0;
+  const { manager, failures } = setup(
+    function* () {
+      for (; chunks < 20; chunks += 1) yield new Uint8Array(2 ** 20);
+    },
+    { freeBytes: async () => measurements.shift() ?? 0 },
+  );
+  await manager.maybeSnapshot({ slot: 1, index: 1 }, 10);
+  await expect(manager.idle()).rejects.toMatchObject({ code: 'disk-full' });
+  expect([chunks, failures]).toEqual([1, []]);
+});
+
+test.each(['create', 'write', 'commit'])(
+  'a disk that is full at the %s of a snapshot stops no member',
+  async (step) => {
+    const failAt = async (name: string) => {
+      if (name === step) throw new RuntimeError('disk-full', 'no space');
+    };
+    const discard = vi.fn<() => Promise<void>>(async () => {});
+    let isClosed = false;
+    const { manager, store, failures } = setup(function* () {
+      try {
+        yield 'state';
+      } finally {
+        isClosed = true;
+      }
+    });
+    store.writeSnapshot = () =>
+      failAt('create').then(() => ({
+        write: () => failAt('write'),
+        commit: () => failAt('commit'),
+        discard,
+      }));
+    await manager.maybeSnapshot({ slot: 1, index: 1 }, 10);
+    await expect(manager.idle()).rejects.toMatchObject({ code: 'disk-full' });
+    manager.transfers.receive('a2', { type: 'offer', slot: 20, index: 20, size: 1 });
+    await nextTurn();
+    manager.transfers.receive('a2', { type: 'piece', slot: 20, from: 0, bytes: Uint8Array.of(1) });
+    await nextTurn();
+    expect([failures, isClosed, manager.transfers.incoming]).toEqual([[], true, undefined]);
+    expect(discard).toHaveBeenCalledTimes(step === 'create' ? 0 : 2);
+  },
+);
+
+test('a member that is paused for space installs only a snapshot that is smaller than its own data', async () => {
+  const { manager, store } = setup(() => [], { isPausedForSpace: () => true });
+  manager.onExecute({ bal: 1, slot: 1, commands: [new Uint8Array(500)] }, 1);
+  for (const size of [500, 499]) {
+    manager.transfers.receive('a2', { type: 'offer', slot: size, index: size, size });
+    await nextTurn();
+    manager.transfers.receive('a2', { type: 'piece', slot: size, from: 0, bytes: new Uint8Array(size) });
+    await nextTurn();
+    expect(manager.nextSize).toBe(size);
+    expect((await store.readSnapshot())?.size).toBe(size < 500 ? size : undefined);
+  }
 });
 
 test('a failing snapshot stops the member', async () => {

@@ -1,16 +1,18 @@
 import type { Batch } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
+import { ignoreDiskFull, isDiskFull } from '../errors.js';
 import type { Host } from '../member/host.js';
 import type { PeerMessage } from '../member/wire.js';
 import type { Compaction, RecoveryPoint } from '../recovery/recovery-point.js';
 import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 import { SnapshotBackpressure } from './backpressure.js';
 import { type Chunks, throttleChunks, writeChunks } from './chunks.js';
+import { limitToFreeSpace, marginOf, noSpaceError } from './space.js';
 import { createTransfers, type Transfers } from './transfers.js';
 
 export interface SnapshotOptions {
   readonly store: LogStore;
-  readonly host: Pick<Host, 'step' | 'stepInOrder' | 'checkpoint'>;
+  readonly host: Pick<Host, 'step' | 'stepInOrder' | 'checkpoint' | 'flush'>;
   readonly recovery?: { readonly point: RecoveryPoint | undefined; readonly configuration: number };
   /** Serializes the application's state. Without it, this member takes no snapshots. */
   readonly serialize: (() => Chunks) | undefined;
@@ -29,8 +31,13 @@ export interface SnapshotOptions {
   readonly flushTrace: () => void;
   /** Returns the last executed slot. */
   readonly executed: () => number;
-  /** Whether the disk has space for a snapshot of this size. */
-  readonly hasSpaceFor: (bytes: number) => Promise<boolean>;
+  /** Infinity if it is unknown. */
+  readonly freeBytes: () => Promise<number>;
+  /** Whether the member has stopped participating because its disk is nearly full. */
+  readonly isPausedForSpace: () => boolean;
+  readonly onPostponed: () => void;
+  /** Called when a snapshot is durable. */
+  readonly onCommit: (slot: number) => void;
   /** Called before a snapshot of about this size is taken. */
   readonly makeRoomFor?: (bytes: number) => Promise<void>;
   /** Called when a snapshot has ended, so that another can start. */
@@ -43,6 +50,9 @@ export interface SnapshotOptions {
  * last snapshot's size. A smaller fraction would save memory, but increase disk writes.
  */
 const logToSnapshotRatio = 1 / 3;
+
+/** A disk may refuse writes although it reports free space, so failed attempts take at most 1/10 of the time. */
+const retryCostFactor = 10;
 
 /** Takes a member's snapshots, and transfers snapshots between members. */
 export class SnapshotManager {
@@ -62,10 +72,14 @@ export class SnapshotManager {
   /** The snapshot in progress. */
   #inProgress: Promise<boolean> | undefined;
   #expectedSize = 0;
+  /** The size so far of the snapshot in progress. */
+  #takenBytes = 0;
   #backpressure: SnapshotBackpressure | undefined;
   /** Why the snapshot in progress is taken. */
   #compaction: Compaction | undefined;
   #lastExecuted: { readonly slot: number; readonly batch: Batch } | undefined;
+  /** Set if the last snapshot did not fit, and so needs more than this many bytes. */
+  #postponed: { readonly bytes: number; readonly retryAt: number } | undefined;
   #isFinishing = false;
   #isStopped = false;
 
@@ -77,24 +91,28 @@ export class SnapshotManager {
     this.#offeredSlot = this.#latestSlot;
     this.transfers = createTransfers({
       ...options,
+      store: { readSnapshot: () => store.readSnapshot(), writeSnapshot: async (meta) => this.#write(meta) },
       offeredSlot: () => this.#offeredSlot,
-      canAccept: (size) => {
+      canAccept: async (size) => {
+        if (options.isPausedForSpace()) return size < this.nextSize && this.#hasSpaceFor(size);
         // If the snapshot does not fit, the member reports a full disk until there is enough space.
         this.#lastSize = Math.max(this.#lastSize, size);
-        return options.hasSpaceFor(size);
+        return this.#hasSpaceFor(size);
       },
-      install: async (meta, writer) => void (await this.#commit('install', meta, writer)),
+      install: async (meta, writer, size) => {
+        if (await this.#commit('install', meta, writer)) [this.#lastSize, this.#logBytes] = [size, 0];
+      },
     });
     if (recovery?.point === undefined) return;
     recovery.point.host = {
       configuration: recovery.configuration,
-      hasSpaceFor: options.hasSpaceFor,
+      hasSpaceFor: (bytes) => this.#hasSpaceFor(bytes),
       fail: options.fail,
       onSize: (bytes) => {
         this.#lastSize = bytes;
       },
       install: async (meta, chunks) => {
-        const writer = await store.writeSnapshot(meta);
+        const writer = this.#write(meta);
         this.#lastSize = await writeChunks(
           { ...writer, write: (chunk) => writer.write(chunk, true) },
           chunks,
@@ -128,7 +146,7 @@ export class SnapshotManager {
 
   /**
    * Takes a snapshot if `bytes`, the size of the commands since the last snapshot, has reached the threshold. Only one
-   * snapshot is taken at a time.
+   * snapshot is taken at a time, and one that does not fit on the disk is postponed.
    *
    * @returns whether there is or will be a new snapshot. If a concurrent snapshot later fails, the member stops
    * @throws any error of the application's snapshot function
@@ -149,13 +167,16 @@ export class SnapshotManager {
     const chunks = serialize();
     this.#expectedSize = this.nextSize;
     this.#logBytes = 0;
+    this.#postponed = undefined;
     this.#compaction = { isDue: bytes < Infinity || keptBytes >= dueBytes, thresholdBytes: dueBytes };
-    this.#inProgress = (
-      isConcurrent ? this.#takeConcurrently(meta, chunks) : this.#take(meta, chunks)
-    ).finally(() => {
-      this.#inProgress = undefined;
-      this.#options.onIdle?.();
-    });
+    const startedAt = performance.now();
+    const taking = isConcurrent ? this.#takeConcurrently(meta, chunks) : this.#take(meta, chunks);
+    this.#inProgress = taking
+      .catch((error: unknown) => this.#postpone(error, startedAt))
+      .finally(() => {
+        this.#inProgress = undefined;
+        this.#options.onIdle?.();
+      });
     if (!isConcurrent) return this.#inProgress;
     this.#inProgress.catch(fail);
     return true;
@@ -184,9 +205,20 @@ export class SnapshotManager {
     this.#backpressure?.recordLogGrowth(bytes);
   }
 
-  /** Resolves when the snapshot in progress, if any, has ended. */
+  /** Resolves when the snapshot in progress, if any, has ended. @throws RuntimeError `disk-full` if it did not fit */
   async idle(): Promise<void> {
     await this.#inProgress;
+    if (this.#postponed !== undefined) throw noSpaceError();
+  }
+
+  /** Whether a snapshot is postponed, and there is clearly more space now. */
+  async shouldRetry(): Promise<boolean> {
+    const { bytes = 0, retryAt = Infinity } = this.#postponed ?? {};
+    return performance.now() >= retryAt && this.#hasSpaceFor(bytes + marginOf(bytes));
+  }
+
+  get isPostponed(): boolean {
+    return this.#postponed !== undefined;
   }
 
   /** Abandons the snapshots that are being written. */
@@ -194,6 +226,24 @@ export class SnapshotManager {
     this.#isStopped = true;
     await this.#inProgress?.catch(() => {});
     await this.transfers.stop();
+  }
+
+  async #hasSpaceFor(bytes: number): Promise<boolean> {
+    const free = await this.#options.freeBytes();
+    return bytes <= free - marginOf(free);
+  }
+
+  #write(meta: SnapshotMeta, onSize: (bytes: number) => void = () => {}): SnapshotWriter {
+    return limitToFreeSpace(this.#options.store.writeSnapshot(meta), this.#options.freeBytes, onSize);
+  }
+
+  #postpone(error: unknown, startedAt: number): true {
+    ignoreDiskFull(error);
+    const retryAt = startedAt + retryCostFactor * (performance.now() - startedAt);
+    this.#postponed = { bytes: this.#takenBytes, retryAt };
+    this.#lastSize = Math.max(this.#expectedSize, this.#takenBytes);
+    this.#options.onPostponed();
+    return true;
   }
 
   async #takeConcurrently(meta: SnapshotMeta, chunks: Chunks): Promise<boolean> {
@@ -220,7 +270,7 @@ export class SnapshotManager {
   /** Writes a snapshot, and returns whether it is now the latest one. */
   async #take(meta: SnapshotMeta, chunks: Chunks, backpressure?: SnapshotBackpressure): Promise<boolean> {
     await this.#options.makeRoomFor?.(this.#expectedSize);
-    const writer = await this.#options.store.writeSnapshot(meta);
+    const writer = this.#write(meta, (bytes) => (this.#takenBytes = bytes));
     // A snapshot from another member may have superseded this one.
     const isObsolete = (): boolean => this.#isStopped || meta.slot <= this.#latestSlot;
     const size = await writeChunks(backpressure?.track(writer) ?? writer, chunks, isObsolete);
@@ -234,7 +284,7 @@ export class SnapshotManager {
 
   /** Commits a snapshot and reports it to the replica, unless a later one has been committed. */
   #commit(type: 'snapshot' | 'install', meta: SnapshotMeta, writer: SnapshotWriter): Promise<boolean> {
-    const { host, flushTrace, recovery } = this.#options;
+    const { host, flushTrace, recovery, onCommit } = this.#options;
     const committed = this.#lastCommit.then(async () => {
       if (meta.slot <= this.#latestSlot) {
         await writer.discard();
@@ -243,14 +293,24 @@ export class SnapshotManager {
       // The trace must contain the actions that led to this snapshot.
       flushTrace();
       const compaction = type === 'snapshot' ? this.#compaction : undefined;
-      await (recovery?.point?.commit(meta.index, compaction, () => writer.commit()) ?? writer.commit());
+      const commit = (): Promise<void> => writer.commit();
+      await (recovery?.point?.commit(meta.index, compaction, commit) ?? commit()).catch(
+        async (error: unknown) => {
+          if (isDiskFull(error)) await writer.discard();
+          throw error;
+        },
+      );
       this.#latestSlot = meta.slot;
+      this.#postponed = undefined;
+      onCommit(meta.slot);
       host.stepInOrder({ type, ...meta }, () => {
         this.#offeredSlot = meta.slot;
         for (const to of this.#waitingPeers) this.transfers.offer(to);
         this.#waitingPeers.clear();
       });
       host.checkpoint();
+      // Only a sync frees the old segments, and an idle or paused member has no other reason for one.
+      void host.flush();
       return true;
     });
     this.#lastCommit = committed.catch(() => {});

@@ -1,4 +1,5 @@
 import type { NodeId } from '@synod/roles';
+import { ignoreDiskFull } from '../errors.js';
 import type { PeerMessage } from '../member/wire.js';
 import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 
@@ -14,7 +15,7 @@ export interface TransferOptions {
   /** Whether to receive a snapshot of this size now. If not, the sender offers it again later. */
   readonly canAccept: (size: number) => Promise<boolean>;
   /** Commits a received snapshot and installs it in the replica. */
-  readonly install: (meta: SnapshotMeta, writer: SnapshotWriter) => Promise<void>;
+  readonly install: (meta: SnapshotMeta, writer: SnapshotWriter, size: number) => Promise<void>;
   readonly fail: (error: unknown) => void;
 }
 
@@ -48,6 +49,7 @@ const timeoutTicks = { retry: 20, abandon: 200 };
 interface OutgoingTransfer {
   readonly stored: StoredSnapshot;
   chunkBytes: number;
+  isPulled: boolean;
   isReading: boolean;
   idleTicks: number;
 }
@@ -78,7 +80,9 @@ export function createTransfers(options: TransferOptions): Transfers {
   const receiver = createReceiver({ ...options, send });
   const track = (work: () => Promise<void>): void => {
     if (isStopped) return;
+    // A snapshot that turns out not to fit has been discarded, and is offered again.
     const done = work()
+      .catch(ignoreDiskFull)
       .catch(fail)
       .finally(() => inFlight.delete(done));
     inFlight.add(done);
@@ -124,6 +128,9 @@ function createSender({ store, send, offeredSlot }: TransferOptions): {
     await outgoing?.stored.close();
   };
   const offer = async (to: NodeId): Promise<void> => {
+    // A peer that has declined a snapshot may want a later one.
+    const previous = transfersByPeer.get(to);
+    if (previous?.isPulled === false && previous.stored.slot < offeredSlot()) await close(to);
     if (opening.has(to)) return;
     let stored = transfersByPeer.get(to)?.stored;
     if (stored === undefined) {
@@ -132,7 +139,13 @@ function createSender({ store, send, offeredSlot }: TransferOptions): {
       opening.delete(to);
       if (stored === undefined) return;
       if (stored.slot > offeredSlot()) return await stored.close();
-      transfersByPeer.set(to, { stored, chunkBytes: chunkBytes.min, isReading: false, idleTicks: 0 });
+      transfersByPeer.set(to, {
+        stored,
+        chunkBytes: chunkBytes.min,
+        isPulled: false,
+        isReading: false,
+        idleTicks: 0,
+      });
     }
     const { slot, index, size } = stored;
     send(to, { type: 'offer', slot, index, size });
@@ -151,6 +164,7 @@ function createSender({ store, send, offeredSlot }: TransferOptions): {
       const scaled = outgoing.chunkBytes * (offset > 0 && outgoing.idleTicks <= targetTicks ? 2 : 1 / 2);
       outgoing.chunkBytes = Math.min(Math.max(scaled, chunkBytes.min), chunkBytes.max);
       outgoing.idleTicks = 0;
+      outgoing.isPulled = true;
       outgoing.isReading = true;
       const bytes = await outgoing.stored.read(offset, outgoing.chunkBytes);
       outgoing.isReading = false;
@@ -189,7 +203,7 @@ function createReceiver({ store, send, executed, canAccept, install }: TransferO
     if (transfer.offset < transfer.size) return pull(transfer);
     if (executed() >= transfer.slot) return await stop();
     incoming = undefined;
-    await install({ slot: transfer.slot, index: transfer.index }, transfer.writer);
+    await install({ slot: transfer.slot, index: transfer.index }, transfer.writer, transfer.size);
   };
   return {
     stop,
@@ -217,7 +231,10 @@ function createReceiver({ store, send, executed, canAccept, install }: TransferO
       )
         return;
       transfer.busy = true;
-      await transfer.writer.write(bytes, true);
+      await transfer.writer.write(bytes, true).catch(async (error: unknown) => {
+        if (incoming === transfer) await stop();
+        throw error;
+      });
       transfer.busy = false;
       transfer.offset += bytes.length;
       transfer.idleTicks = 0;

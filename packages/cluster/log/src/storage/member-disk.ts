@@ -8,7 +8,7 @@ import type { LogStore } from '../store.js';
 import { type InitialRecords, type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
 import { removeFile } from './purge.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
-import { type Fields, framedJson, parseJson, segmentVersion } from './segment.js';
+import { type Fields, framedJson, markerVersion, parseJson } from './segment.js';
 
 /** A member's data directory. It holds one log for each cluster configuration (membership) that the member still needs. */
 export interface MemberDisk {
@@ -155,7 +155,7 @@ const maxHeaderBytes = 65_536;
  */
 async function writeDowngradeGuard({ disk, folder }: LogDirectory, number: number): Promise<void> {
   const file = join(folder, segmentName(number));
-  const header = { segment: segmentVersion + 1, goesOn: 'configuration.N' };
+  const header = { segment: markerVersion, goesOn: 'configuration.N' };
   const handle = await replaceFile({ disk, dir: folder, file, tempFile: `${file}.new` }, [
     framedJson(header),
   ]);

@@ -5,6 +5,7 @@ import { type LogDisk, nodeDisk, RuntimeError, shortDigest } from '@synod/runtim
 import { namesOf, rejectUnknownOptions, withDiskErrors } from '@synod/runtime/internal';
 import type { ConfigurationStart } from '../configuration/configuration.js';
 import type { LogStore } from '../store.js';
+import type { FormatStore } from './format.js';
 import { createPurger } from './purge.js';
 import {
   type LogDirectory,
@@ -16,7 +17,7 @@ import {
   segmentName,
   snapshotName,
 } from './recover.js';
-import { type LogOwner, segmentVersion } from './segment.js';
+import type { LogOwner } from './segment.js';
 import { openSnapshotStore } from './snapshot-store.js';
 import type { SyncSource } from './sync-report.js';
 import { startWalWriter, type WalWriter, type WalWriterOptions } from './wal-writer.js';
@@ -100,7 +101,7 @@ async function open(
   logDir: LogDirectory,
   options: LogStorageOptions,
   release: () => Promise<void>,
-): Promise<LogStorage & SyncSource> {
+): Promise<LogStorage & SyncSource & FormatStore> {
   const { cluster, node, configuration = 1, first: initialRecords, hasEnded: isSealed = false } = options;
   const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
   const files = await listLogFiles(logDir);
@@ -143,6 +144,10 @@ async function open(
     append: (appended) => wal.append(appended),
     sync: () => wal.sync(),
     reportSyncsTo: (listener) => wal.reportSyncsTo(listener),
+    get format() {
+      return wal.segments.format;
+    },
+    setFormat: (format) => wal.segments.setFormat(format),
     checkpoint(superseding) {
       wal.checkpoint(superseding, snapshots.latest?.slot ?? 0);
       // The recovered records would keep the bytes of old segments in memory.
@@ -194,7 +199,7 @@ function newLog(
   owner: LogOwner,
   { beginning: start, identity, acquaintances: handshakeRecords }: Partial<InitialRecords> = {},
 ): RecoveredLog {
-  const ownerFields = { segment: segmentVersion, ...owner, identity: identity ?? randomUUID() };
+  const ownerFields = { segment: 1, format: 1, ...owner, identity: identity ?? randomUUID() };
   const header = { ...ownerFields, position: 0, snapshot: 0, ...(start && { start }) };
   return {
     handshakeRecords: handshakeRecords ?? [],

@@ -4,6 +4,7 @@ import type { HandshakeRecord } from '@synod/roles';
 import { type LogDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
 import type { SnapshotMeta } from '../store.js';
+import { supportedFormat } from './format.js';
 import {
   type LogOwner,
   maximaOf,
@@ -11,7 +12,6 @@ import {
   type RecordMaxima,
   readSegment,
   type SegmentHeader,
-  segmentVersion,
 } from './segment.js';
 import { openSnapshotFile } from './snapshot-file.js';
 
@@ -61,6 +61,8 @@ export interface SegmentInfo extends RecordMaxima {
   /** The number of records written before this segment. */
   readonly position: number;
   readonly size: number;
+  /** The version in its header. */
+  readonly segment: number;
 }
 
 /** The state recovered from the files of a log. */
@@ -141,7 +143,8 @@ function planNextSegment(
 }
 
 function infoOf({ number, header, parsed, records }: Segment): SegmentInfo {
-  return { number, position: header.position, size: parsed.offset, ...maximaOf(records) };
+  const { position, segment } = header;
+  return { number, position, segment, size: parsed.offset, ...maximaOf(records) };
 }
 
 /** A segment, and its records up to the start of the next one. */
@@ -197,7 +200,7 @@ function validateSegment(
     throw new RuntimeError(
       'other-version',
       `${file} was written by a newer version of Synod: ` +
-        `at byte ${offset}, ${reason}, but only version ${segmentVersion} is supported. ` +
+        `at byte ${offset}, ${reason}, and this release reads formats up to version ${supportedFormat}. ` +
         'Start the member with the version that wrote it.',
     );
   }

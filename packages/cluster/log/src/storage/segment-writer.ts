@@ -8,6 +8,7 @@ import {
   totalLength,
   writeDurably,
 } from '@synod/runtime/internal';
+import type { FormatStore, SegmentFormat } from './format.js';
 import { type LogDirectory, type SegmentInfo, segmentName } from './recover.js';
 import {
   encodeLogRecord,
@@ -25,7 +26,7 @@ export interface EncodedRecords extends RecordMaxima {
 }
 
 /** Maintains the segment files of a log. Call one method at a time, and none after a failure. */
-export interface SegmentWriter {
+export interface SegmentWriter extends FormatStore {
   /** Starts a segment. Its header and these records are durable before it is renamed into place. */
   startSegment(header: SegmentHeader, records: EncodedRecords): Promise<void>;
   /**
@@ -63,14 +64,23 @@ export interface SegmentWriterOptions {
   readonly segmentBytes: number;
 }
 
-export function createSegmentWriter(options: SegmentWriterOptions): SegmentWriter {
+export function createSegmentWriter(
+  options: SegmentWriterOptions,
+  { segment, format }: SegmentFormat,
+): SegmentWriter {
   const { logDir, nextNumber, purgeBefore, segmentBytes } = options;
   let current:
     | { readonly handle: DiskFile; readonly header: SegmentHeader; readonly file: string }
     | undefined;
   let segments = [...options.needed];
+  let versions: SegmentFormat = { segment, format };
   const startSegment = async (header: SegmentHeader, records: EncodedRecords): Promise<void> => {
-    const { handle, file, info } = await createSegment(options, nextNumber(), header, records);
+    const { handle, file, info } = await createSegment(
+      options,
+      nextNumber(),
+      { ...header, ...versions },
+      records,
+    );
     const old = current;
     segments = header.snapshot === undefined ? [...segments, info] : [info];
     current = { handle, header, file };
@@ -83,7 +93,7 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
       const last = segments.at(-1);
       if (current === undefined || last === undefined) throw new Error('no segment is open');
       const { handle, header, file } = current;
-      if (last.size > segmentBytes) {
+      if (last.size > segmentBytes || versions.segment > last.segment) {
         const { snapshot: _, ...continued } = header;
         await startSegment({ ...continued, position }, records);
         return;
@@ -92,7 +102,7 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
       await writeDurably(handle, chunks, last.size, file);
       const { maxSlot, maxBal } = mergeMaxima(last, records);
       const size = last.size + totalLength(chunks);
-      segments[segments.length - 1] = { number: last.number, position: last.position, size, maxSlot, maxBal };
+      segments[segments.length - 1] = { ...last, size, maxSlot, maxBal };
     },
     async dropCovered(snapshot) {
       const count = segments.findIndex(({ maxSlot }, i) => maxSlot > snapshot || i === segments.length - 1);
@@ -106,11 +116,17 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
         return;
       const { maxBal } = segments.slice(0, count).reduce<RecordMaxima>(mergeMaxima, maximaOf([]));
       const promise = { chunks: [encodeLogRecord({ type: 'promise', bal: maxBal })], maxSlot: 0, maxBal };
-      const header = { ...current.header, snapshot, position: firstRetained.position - 1 };
+      const header = { ...current.header, ...versions, snapshot, position: firstRetained.position - 1 };
       const { handle, info } = await createSegment(options, replaced.number, header, promise);
       segments = [info, ...segments.slice(count)];
       await handle.close();
       purgeBefore(info.number);
+    },
+    get format() {
+      return { format: versions.format, segment: Math.max(...segments.map((info) => info.segment)) };
+    },
+    setFormat(next) {
+      versions = next;
     },
     get size() {
       return segments.reduce((sum, { size }) => sum + size, 0);
@@ -142,9 +158,6 @@ async function createSegment(
     { disk: logDir.disk, dir: logDir.folder, file, tempFile: `${file}.new` },
     chunks,
   );
-  return {
-    handle,
-    file,
-    info: { number, position: header.position, size: totalLength(chunks), maxSlot, maxBal },
-  };
+  const { position, segment } = header;
+  return { handle, file, info: { number, position, segment, size: totalLength(chunks), maxSlot, maxBal } };
 }

@@ -8,9 +8,10 @@ import {
   parseHandshakeRecord,
 } from '@synod/roles';
 import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
+import { type SegmentFormat, supportedFormat } from './format.js';
 
-/** The format version that this release writes. */
-export const segmentVersion = 1;
+/** The version of the marker segment that a membership change leaves behind. It is no part of a log. */
+export const markerVersion = 2;
 
 /** The owner of a log's files. A member rejects files whose owner differs from its own in any field. */
 export interface LogOwner {
@@ -24,9 +25,7 @@ export interface LogOwner {
 }
 
 /** The header: the first record of a segment. */
-export interface SegmentHeader extends LogOwner {
-  /** The format version. */
-  readonly segment: number;
+export interface SegmentHeader extends LogOwner, SegmentFormat {
   /** The unique identity of this write-ahead log. */
   readonly identity: string;
   /** The number of records written before this segment. */
@@ -78,8 +77,8 @@ export function mergeMaxima(a: RecordMaxima, b: RecordMaxima): RecordMaxima {
 }
 
 /** Encodes a segment's header. Payloads that start with `{` are JSON, and all others are log records. */
-export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
-  return framedJson(header);
+export function encodeSegmentHeader({ format, ...header }: SegmentHeader): Uint8Array {
+  return framedJson(format > 1 ? { ...header, format } : header);
 }
 
 /**
@@ -130,9 +129,10 @@ export function readSegment(bytes: Uint8Array): ParsedSegment {
     if (parsed.type === 'torn') return result('torn');
     if (parsed.type === 'damaged') return result('damaged', parsed.reason);
     if (header === undefined) {
-      const { segment: version } = parseJson(parsed.payload);
-      if (Number(version) > segmentVersion)
-        return result('newer', `the format version is ${String(version)}`);
+      const { segment, format = 1 } = parseJson(parsed.payload);
+      const version = Math.max(Number(segment), Number(format));
+      if (version > supportedFormat || segment === markerVersion)
+        return result('newer', `the format version is ${version}`);
       header = parseSegmentHeader(parsed.payload);
       if (header === undefined) return result('damaged', 'the first record is not a segment header');
     } else {
@@ -152,15 +152,16 @@ export function readSegment(bytes: Uint8Array): ParsedSegment {
 const openingBrace = 0x7b;
 
 function parseSegmentHeader(payload: Uint8Array): SegmentHeader | undefined {
-  const { segment, identity, position, snapshot, start: rawStart, ...rest } = parseJson(payload);
+  const { segment, format = 1, identity, position, snapshot, start: rawStart, ...rest } = parseJson(payload);
   const owner = parseOwner(rest);
-  if (segment !== segmentVersion || owner === undefined) return undefined;
+  if (!isCount(segment) || segment === 0 || !isCount(format) || owner === undefined) return undefined;
   if (typeof identity !== 'string' || !isCount(position)) return undefined;
   if (snapshot !== undefined && !isCount(snapshot)) return undefined;
   const start = parseConfigurationStart(rawStart);
   if (rawStart !== undefined && start === undefined) return undefined;
   return {
     segment,
+    format,
     ...owner,
     identity,
     position,

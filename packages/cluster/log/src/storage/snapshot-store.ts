@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { RuntimeError } from '@synod/runtime';
 import { createSerialQueue, withDiskErrors } from '@synod/runtime/internal';
+import { isDiskFull } from '../errors.js';
 import type { SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 import { type LogDirectory, type NumberedSnapshot, snapshotName } from './recover.js';
 import type { LogOwner } from './segment.js';
@@ -24,7 +25,7 @@ export interface SnapshotStoreOptions {
   readonly owner: LogOwner;
   readonly latest: NumberedSnapshot | undefined;
   readonly nextNumber: () => number;
-  /** Called on every disk failure. The member must then stop. */
+  /** Called on every disk failure, except for a temporary file that does not fit. The member must then stop. */
   readonly fail: (error: Error) => void;
   /** Called when older snapshots may have become obsolete. */
   readonly purge: () => void;
@@ -59,7 +60,12 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
         if (isClosed) throw closedError(folder);
         const tempName = `${snapshotName(nextNumber())}.new`;
         return createWriter(options, tempName, snapshot, () =>
-          commits.run(() => publish(tempName, snapshot)),
+          commits
+            .run(() => publish(tempName, snapshot))
+            .catch((error: Error) => {
+              options.fail(error);
+              throw error;
+            }),
         );
       }),
     read: () =>
@@ -133,12 +139,12 @@ async function discard({ disk, folder }: LogDirectory, name: string): Promise<vo
   await withDiskErrors(join(folder, name), 'removed', () => disk.remove(join(folder, name)));
 }
 
-/** Runs `work` and reports any error to `fail`: a member whose disk fails must stop, whatever it was doing. */
+/** Runs `work` and reports an error to `fail`: a member whose disk fails must stop, whatever it was doing. */
 async function reportingFailure<T>({ fail }: SnapshotStoreOptions, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    fail(error as Error);
+    if (!isDiskFull(error)) fail(error as Error);
     throw error;
   }
 }

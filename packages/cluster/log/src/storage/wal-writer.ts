@@ -2,6 +2,7 @@ import type { LogRecord } from '@synod/replica';
 import { encodeHandshakeRecord, type HandshakeRecord } from '@synod/roles';
 import type { LedgerOrigin } from '@synod/runtime';
 import { encodeAll, WriteQueue } from '@synod/runtime/internal';
+import type { FormatStore } from './format.js';
 import { encodeLogRecord, maximaOf, mergeMaxima, type SegmentHeader } from './segment.js';
 import { createSegmentWriter, type SegmentWriterOptions } from './segment-writer.js';
 import { addWritten, type SyncListener, type SyncSource, type WrittenRecords } from './sync-report.js';
@@ -10,6 +11,7 @@ import { addWritten, type SyncListener, type SyncSource, type WrittenRecords } f
 export interface WalWriter extends SyncSource {
   /** The WAL's identity and handshake records, which peers use to detect a lost or stale WAL. */
   readonly origin: LedgerOrigin;
+  readonly segments: FormatStore;
   /** @throws RuntimeError `too-large`, `closed`, or an earlier disk error */
   append(records: readonly LogRecord[]): void;
   /**
@@ -50,7 +52,10 @@ export async function startWalWriter(
   const { firstHeader, segmentBytes } = options;
   const retained = new Map<string, HandshakeRecord>();
   for (const record of options.handshakeRecords) retainHandshakeRecord(retained, record);
-  const segments = createSegmentWriter({ ...options, handshakeRecords: () => retained.values() });
+  const segments = createSegmentWriter(
+    { ...options, handshakeRecords: () => retained.values() },
+    firstHeader,
+  );
   await segments.startSegment(firstHeader, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
@@ -80,6 +85,7 @@ export async function startWalWriter(
     queue.runExclusive(() => segments.dropCovered(snapshot));
   return {
     origin: originOf(options, queue, retained),
+    segments,
     append(appended) {
       queue.push(encodeAll(appended, encodeLogRecord), appended.length);
       queuedMaxima = mergeMaxima(queuedMaxima, maximaOf(appended));

@@ -1,6 +1,14 @@
 import type { NodeId } from '@synod/roles';
 import type { ByteChannel, ByteRequestHandler } from './transport.js';
 
+/**
+ * The key of a channel's optional listener for the loss of a connection. The peer may come back as another release, so
+ * the bytes that were queued for it are dropped before the call.
+ */
+export const onDisconnect: unique symbol = Symbol('on disconnect');
+
+export type ObservedChannel = ByteChannel & { [onDisconnect]?: (peer: NodeId) => void };
+
 /** The handlers that the connections call. Nothing is delivered while the node is not running. */
 export interface ChannelInput {
   /** Returns whether the node has a handler for byte messages from peers. */
@@ -11,7 +19,7 @@ export interface ChannelInput {
 
 /** Both ends of a byte channel: `channel` for the application, and `input` for the transport's connections. */
 export interface ChannelEnds {
-  readonly channel: ByteChannel;
+  readonly channel: ObservedChannel;
   readonly input: ChannelInput;
 }
 

@@ -176,12 +176,9 @@ function createEntryHandler(
   const replay = new ReplayCheck(options.id, () => quarantine.record.quarantined.has(quarantine.self));
   const decodeCheckEntry = createCheckDecoder();
   return (index, bytes) => {
-    const { isUpgraded, version } = state;
+    const { version } = state;
     const recordExpiry = leaseRecorder?.beforeApply(index, bytes);
     state.apply(index, bytes);
-    // Take a snapshot right after an upgrade or a switch. Earlier releases reject that snapshot, which stops them from
-    // replaying later commands with different results.
-    if (state.isUpgraded !== isUpgraded || state.version !== version) log.takeSnapshot();
     if (state.version !== version)
       options.log?.({ level: 'info', event: 'machine-version', fields: { index, version: state.version } });
     recordExpiry?.();

@@ -22,7 +22,7 @@ import {
 import { createQuotaPolicy } from './quota.js';
 import { checkReadable, checkRevision, createResultBudget, queryRange } from './range.js';
 import { leaseNotFound, runOperation } from './run-operation.js';
-import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
+import { settingsFromNotes } from './settings.js';
 import { readSnapshot, takeSnapshot } from './snapshot.js';
 import {
   addDetachedLease,
@@ -45,30 +45,19 @@ export function store(): StateMachine<StoreCommand, StoreResult, StoreQuery, Sto
 /** A query that returns the `State` itself, for incremental reads. It is a symbol, so remote clients cannot send it. */
 export const stateQuery: unique symbol = Symbol('state');
 
-/**
- * Like `store`, typed with the complete command set.
- *
- * @param onFormatChange called when a command makes the state unreadable for earlier versions
- */
-export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, ResultV2, QueryV2, ReplyV2> {
+/** Like `store`, typed with the complete command set. */
+export function storeV2(): StateMachine<CommandV2, ResultV2, QueryV2, ReplyV2> {
   const registry = createWatchRegistry();
   const guarded = new GuardedState(registry);
   const subscribe = (query: unknown, send: (event: StoreReply) => boolean, end?: () => void): (() => void) =>
     registry.subscribe(guarded.state, query, send, end);
   const machine: ReturnType<typeof storeV2> & WithQuota = {
     apply(command, context) {
-      const { settings, history } = guarded.state;
-      const { dropsPrevious } = history;
       const { isOld: isLegacy = false } = context;
-      const result = guarded.change((state) => {
-        const request = parseCommand(command, settings, isLegacy);
+      return guarded.change((state) => {
+        const request = parseCommand(command, state.settings, isLegacy);
         return runCommand(state, request, context, !isLegacy && 'large' in command && command.large === true);
       });
-      const { settings: changed } = guarded.state;
-      if (changed !== settings && hasVersionGatedSettings(changed) && !hasVersionGatedSettings(settings))
-        onFormatChange?.();
-      if (history.dropsPrevious !== dropsPrevious) onFormatChange?.();
-      return result;
     },
     allowedWhenDiskFull,
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility

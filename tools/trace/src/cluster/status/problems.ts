@@ -174,6 +174,10 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
     const text = 'too few members have free disk space: writes that would grow the store are rejected';
     problems.push({ key: 'disk-space', text, resolved: 'enough members have free disk space again' });
   }
+  for (const id of new Set(statuses.flatMap(({ tooOld = [] }) => tooOld))) {
+    const text = `${id} gets no entries, because its release is too old for the data. Upgrade ${id}`;
+    problems.push({ key: `${id} too-old`, text, resolved: `${id} no longer runs a release that is too old` });
+  }
   const store = members.find((member) => member.store !== undefined)?.store;
   const usedBytes = (store?.bytes ?? 0) + (store?.sessionBytes ?? 0);
   if (store !== undefined && usedBytes > nearlyFullRatio * store.quota) {

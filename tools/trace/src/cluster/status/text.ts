@@ -23,6 +23,7 @@ export function statusText(health: ClusterHealth, paint: Colours, now: Date = ne
     `${paint.bold(cluster)}: ${leaderText(health, now)}.`,
     plainTable(headers, rows, paint, process.stdout.columns || 100),
     ...machineVersionText(members),
+    ...formatText(members),
     summary,
   ].join('\n\n');
 }
@@ -36,6 +37,13 @@ function machineVersionText(members: readonly MemberReport[]): readonly string[]
     ({ member, supportedMachineVersion = 1 }) => `${member} supports ${supportedMachineVersion}`,
   );
   return [`state machine version ${inForce} is in force: ${supported.join(', ')}.`];
+}
+
+/** Formats the oldest release that can open the data of every member that reports it. */
+function formatText(members: readonly MemberReport[]): readonly string[] {
+  const releases = members.flatMap(({ status }) => status?.oldestRelease ?? []);
+  const oldest = releases.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1);
+  return oldest === undefined ? [] : [`the data needs Synod ${oldest} or later.`];
 }
 
 /** Formats the leader, such as `a2 is the leader (since 10:23:05)`. */

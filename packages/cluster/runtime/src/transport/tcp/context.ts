@@ -91,6 +91,8 @@ export interface TcpContext {
   readonly track: (socket: Socket) => void;
   /** Called for each peer whose incoming connection was admitted. */
   readonly onAdmitted: (node: NodeId) => void;
+  /** Called when an established connection to or from a peer has closed. */
+  readonly onClosed: (node: NodeId) => void;
   readonly deliver: (from: NodeId, envelope: Envelope) => void;
   /** This node's identity handshake message (greeting) for a peer, or undefined if it has none. */
   readonly greeting: (to: NodeId) => IdentityGreeting | undefined;
@@ -112,7 +114,7 @@ export function createContext(
   counters: Counters,
   callbacks: Pick<
     TcpContext,
-    'onAdmitted' | 'deliver' | 'greeting' | 'onGreeting' | 'onRequest' | 'channel' | 'fail'
+    'onAdmitted' | 'onClosed' | 'deliver' | 'greeting' | 'onGreeting' | 'onRequest' | 'channel' | 'fail'
   >,
 ): TcpContext {
   const { id, cluster, random = Math.random, log = () => undefined } = options;

@@ -202,6 +202,7 @@ async function admitPeer(
   port.exempt(connection.socket);
   connection.onClose = ({ reason, detail }) => {
     if (peers.get(node) === connection) peers.delete(node);
+    context.onClosed(node);
     if (reason !== undefined) logRefused(context, connection, reason, detail, node);
   };
   connection.onFrame = (frame) => handlePeerFrame(context, connection, node, frame);

@@ -15,6 +15,7 @@ interface Outbox {
   flush(): void;
   /** Schedules a write of the `preamble` frame and the queued frames for the next tick. */
   wake(): void;
+  clear(): void;
 }
 
 /**
@@ -41,6 +42,9 @@ export function createOutbox(
     if (prefix === undefined && queued.length === 0) return;
     socket.write(Buffer.concat(prefix === undefined ? queued : [prefix, ...queued]));
     if (queued.length > 0) onWrite(queued.length);
+    clear();
+  };
+  const clear = (): void => {
     queued = [];
     size = 0;
   };
@@ -72,5 +76,6 @@ export function createOutbox(
     },
     flush,
     wake,
+    clear,
   };
 }

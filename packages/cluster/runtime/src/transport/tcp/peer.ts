@@ -35,6 +35,8 @@ export interface Peer extends PeerChannel {
   dialNow(): void;
   /** Sends this node's greeting (its identity handshake message) if it has changed. */
   greet(): void;
+  /** Drops the queued frames. */
+  clear(): void;
 }
 
 /**
@@ -87,6 +89,7 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
       connection.close('unexpected', `expected a pong, got a "${type}" frame`);
     connection.onClose = ({ reason, detail }) => {
       outbox.attach(undefined);
+      context.onClosed(node);
       const fields = { node, detail, ...(reason === undefined ? {} : { reason }) };
       log({ level: 'warn', event: 'disconnected', fields });
       connectLater();
@@ -106,6 +109,7 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
       counters.dropped['queue-full'] += outbox.push(bytes);
     },
     greet: () => outbox.wake(),
+    clear: () => outbox.clear(),
     start: connect,
     stop: () => stop?.(),
     dialNow: redialer.dialNow,

@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { IdentityGreeting, NodeId } from '@synod/roles';
 import { RuntimeError } from '../../error.js';
 import { type Address, formatAddress } from '../address.js';
-import { createByteChannel } from '../byte-channel.js';
+import { createByteChannel, onDisconnect } from '../byte-channel.js';
 import { connectionLimiter } from '../connection-limiter.js';
 import { notReady } from '../handle-request.js';
 import { createByteSender, createSender } from '../sender.js';
@@ -54,6 +54,11 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
   );
   const context = createContext(options, port.sockets, port.counters, {
     onAdmitted: (node) => peers.get(node)?.dialNow(),
+    onClosed(node) {
+      if (isStopped || channel[onDisconnect] === undefined) return;
+      peers.get(node)?.clear();
+      channel[onDisconnect](node);
+    },
     deliver,
     greeting: (to) => transport.greeting?.(to),
     onGreeting: deliverGreeting,

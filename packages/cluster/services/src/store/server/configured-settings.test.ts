@@ -1,13 +1,13 @@
 import { Readable } from 'node:stream';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { decodeData } from '../../protocol/data.js';
 import type { RangeReply, StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { storeV2 } from '../state-machine.js';
 import { effectiveSettings, settingsCommands, splitSettings } from './configured-settings.js';
 
-function createCluster(onFormatChange?: () => void) {
-  const store = storeV2(onFormatChange);
+function createCluster() {
+  const store = storeV2();
   const apply = (command: CommandV2) => store.apply(command, { index: 1, session: 1, isOpen: () => true });
   const effective = () =>
     effectiveSettings(
@@ -81,12 +81,9 @@ it('removes a fixed history limit when automatic compaction is turned off', () =
 });
 
 it('enforces raised and lowered request limits, even after a snapshot that earlier versions reject', async () => {
-  const onFormatChange = vi.fn<() => void>();
-  const { start, apply, store } = createCluster(onFormatChange);
+  const { start, apply, store } = createCluster();
   start('a1', { quotaBytes: 1e9, historyRetentionSeconds: 5 });
-  expect(onFormatChange).not.toHaveBeenCalled();
   start('a1', { maxTxnOps: 1024, maxRequestBytes: 10_485_760 });
-  expect(onFormatChange).toHaveBeenCalledOnce();
   const chunks: Buffer[] = [];
   for await (const chunk of store.snapshot()) chunks.push(Buffer.from(chunk));
   expect(decodeData(Buffer.from(chunks[0] ?? '').subarray(4))).toMatchObject({ format: 1.1 });

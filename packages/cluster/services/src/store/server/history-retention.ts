@@ -1,12 +1,13 @@
 import { totalmem } from 'node:os';
 import type { ServiceStatus } from '../../protocol/status.js';
+import { formats } from '../../state/format.js';
 import type { StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { isManagedLimit, noHistoryLimit } from '../history-limit.js';
 import { defaultSettings, settingNoteName } from '../settings.js';
 
 /** The log format version (`status.ledger`) that introduced automatic history retention and support for all settings. */
-export const settingsVersion = 4;
+export const settingsVersion: number = formats.settings;
 
 /** A member's view of the store and the cluster. */
 export interface RetentionView {

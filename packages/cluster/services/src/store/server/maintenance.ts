@@ -2,6 +2,7 @@ import type { NodeLog } from '@synod/runtime';
 import { openSession } from '../../client/session.js';
 import type { ServiceStatus } from '../../protocol/status.js';
 import type { Service } from '../../server/service.js';
+import { formats } from '../../state/format.js';
 import { skipWhileRunning } from '../../util/async.js';
 import type { StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
@@ -25,8 +26,8 @@ const idleIntervalMs = 1000;
 /** How long requests wait for the settings to be applied once there is a leader. Members announce their versions every second. */
 const maxStartupDelayMs = 2500;
 
-/** The log format version (`status.ledger`) that introduced `History.dropsPrevious`. */
-const dropPreviousVersion = 6;
+/** For the sake of a peer, a member takes a snapshot only if the store has shrunk to this fraction of its largest size. */
+const shrunkRatio = 15 / 16;
 
 /**
  * Applies a member's settings to the replicated state, and compacts the revision history.
@@ -81,6 +82,8 @@ class Maintenance {
   #dropping: Promise<void> | undefined;
   #checkedCompaction = 0;
   #reclaimedCompaction = 0;
+  /** The largest size of the store since the last snapshot for a full disk. */
+  #peakBytes = Infinity;
   #lastStep: { readonly index: number; readonly time: number } | undefined;
 
   constructor(service: Service, configured: StoreSettings, log: NodeLog, takeSnapshot: () => void) {
@@ -121,7 +124,7 @@ class Maintenance {
     const { sessionBytes = 0 } = machine.query({ type: 'status' }) as StoreSize;
     if (this.#dropping !== undefined || !shouldDropPrevious(state, sessionBytes)) return;
     const { leader, ledger: formatVersion = 1 } = status();
-    if (leader === undefined || formatVersion < dropPreviousVersion || quarantine.isActive) return;
+    if (leader === undefined || formatVersion < formats.dropPrevious || quarantine.isActive) return;
     // After a failure, the next step retries.
     this.#dropping = this.#run([{ type: 'quota', dropPrevious: true }])
       .catch(() => {})
@@ -148,11 +151,22 @@ class Maintenance {
     if (this.#isConfigured) this.#finishStartup();
   }
 
-  /** A full disk stops the writes that would make the next snapshot due, and only a snapshot frees what was compacted. */
-  #reclaimIfDiskIsFull({ full, space }: ServiceStatus, { bytes, history, compacted }: StoreSize): void {
-    if (full !== true || space === undefined || compacted === this.#reclaimedCompaction) return;
+  /**
+   * A full disk stops the writes that would make the next snapshot due, and only a snapshot frees what was compacted. A
+   * peer that is paused for lack of space fetches this member's.
+   */
+  #reclaimIfDiskIsFull(
+    { full, fullPeers, space }: ServiceStatus,
+    { bytes, history, compacted }: StoreSize,
+  ): void {
+    const size = bytes + history;
+    const isAnyFull = full === true || fullPeers !== undefined;
+    this.#peakBytes = isAnyFull ? Math.max(this.#peakBytes, size) : Infinity;
+    const hasShrunk = isAnyFull && compacted > 0 && size < shrunkRatio * this.#peakBytes;
+    if (!hasShrunk && (full !== true || compacted === this.#reclaimedCompaction)) return;
     // The snapshot must fit, and be smaller than the files that it replaces.
-    if (bytes + history >= Math.min(space.free, space.data)) return;
+    if (space === undefined || size >= Math.min(space.free, space.data)) return;
+    this.#peakBytes = size;
     this.#reclaimedCompaction = compacted;
     this.#takeSnapshot();
   }
