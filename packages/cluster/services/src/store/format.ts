@@ -1,6 +1,6 @@
 import type { ApplicationFormat } from '@synod/log/internal';
-import { decodeData } from '../protocol/data.js';
-import { decodeEntry } from '../protocol/entry.js';
+import { decodeData, encodeData } from '../protocol/data.js';
+import { decodeEntry, reachesApplication } from '../protocol/entry.js';
 import { formats } from '../state/format.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import type { Fields } from './parse-fields.js';
@@ -8,15 +8,13 @@ import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
 import type { State } from './state.js';
 import { stateQuery } from './state-machine.js';
 
-/** Each command that changes the format contains one of these. Searching for them is much faster than decoding. */
-const keywords = ['dropPrevious', 'setting '].map((word) => Buffer.from(word));
+/** How most commands begin, after the size of their map. They never change the format, so they need not be decoded. */
+const commonPrefixes = ['put', 'txn'].map((type) => encodeData({ type }).subarray(1));
 
 export function storeFormat(machine: SessionStateMachine): ApplicationFormat {
   return {
     ofCommand(entry) {
-      const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
-      if (!keywords.some((word) => bytes.includes(word))) return 1;
-      const { type, dropPrevious, name, text } = commandOf(entry);
+      const { type, dropPrevious, name, text } = uncommonCommandOf(entry);
       if (type === 'quota' && dropPrevious === true) return formats.dropPrevious;
       if (type !== 'note' || typeof name !== 'string' || typeof text !== 'string') return 1;
       return hasVersionGatedSettings(settingsFromNotes(new Map([[name, text]]))) ? formats.settings : 1;
@@ -29,10 +27,13 @@ export function storeFormat(machine: SessionStateMachine): ApplicationFormat {
   };
 }
 
-function commandOf(bytes: Uint8Array): Fields {
-  const entry = decodeEntry(bytes);
+function uncommonCommandOf(bytes: Uint8Array): Fields {
+  const entry = reachesApplication(bytes) ? decodeEntry(bytes) : undefined;
+  if (entry?.type !== 'run') return {};
+  const { command } = entry;
+  if (commonPrefixes.some((prefix) => prefix.every((byte, i) => byte === command[i + 1]))) return {};
   try {
-    return entry?.type === 'run' ? (Object(decodeData(entry.command)) as Fields) : {};
+    return Object(decodeData(command)) as Fields;
   } catch {
     // The command is malformed, which every release reports alike.
     return {};
