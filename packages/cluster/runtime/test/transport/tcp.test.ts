@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Message } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import { RuntimeError } from '../../src/error.js';
+import { onDisconnect } from '../../src/transport/byte-channel.js';
 import { encodeFrame } from '../../src/transport/wire/codec.js';
 import { createInbox, makeNode, numberedMessage, rawSocket, startNode, unboundAddresses } from './nodes.js';
 
@@ -56,6 +57,36 @@ describe('nodes over TCP', () => {
     expect(n1.transport.statistics.reconnects).toBe(1);
     expect(first.received.all).toEqual([]);
   });
+
+  it.each([true, false])(
+    'drop the bytes that were queued for a lost peer if the channel listens for that: %s',
+    async (listens) => {
+      const addresses = unboundAddresses();
+      const n1 = await startNode('n1', addresses);
+      const { host, port } = n1.transport.address;
+      // Only the incoming connection is lost, so that nothing can have been sent yet.
+      const first = await startNode('n2', { ...addresses, n1: { host, port }, n2: { host, port: 0 } });
+      await first.event('connected', { node: 'n1' });
+      const lost = createInbox<string>();
+      const channel = Object.assign(
+        n1.transport.channel ?? {},
+        listens && { [onDisconnect]: (peer: string) => lost.push(peer) },
+      );
+      channel.send('n2', Uint8Array.of(1));
+      await first.transport.stop();
+      if (listens) await lost.until((peer) => peer === 'n2');
+      channel.send('n2', Uint8Array.of(2));
+      const second = makeNode('n2', addresses);
+      const received = createInbox<number>();
+      Object.assign(second.transport.channel ?? {}, {
+        onReceive: (_: string, [byte]: Uint8Array) => received.push(byte),
+      });
+      await second.transport.start();
+      addresses.n2 = second.transport.address;
+      await received.until((byte) => byte === 2);
+      expect(received.all).toEqual(listens ? [2] : [1, 2]);
+    },
+  );
 
   it('dial a peer as soon as it connects to them, regardless of the backoff', async () => {
     const addresses = unboundAddresses();

@@ -107,6 +107,19 @@ it('shows the version of each member, as text and as JSON', () => {
   expect(JSON.parse(statusJson(health)).members[1].status.program).toBe('1.2.0');
 });
 
+it('shows the oldest release that can open the data of all members, and names a member that is too old once', () => {
+  const health = assessHealth([
+    member('a1', { oldestRelease: '1.10.0', tooOld: ['a3'] }),
+    member('a2', { oldestRelease: '1.5.0', tooOld: ['a3'] }),
+    member('a3'),
+  ]);
+  expect(statusText(health, plain, now)).toContain('the data needs Synod 1.10.0 or later.');
+  expect(health).toMatchObject({
+    exitCode: 1,
+    problems: [{ text: expect.stringMatching(/^a3 gets no entries/) }],
+  });
+});
+
 it('is healthy only if every member can serve linearizable reads and there is no other problem', () => {
   expect(assessHealth([member('a1'), member('a2')])).toMatchObject({
     exitCode: 0,
