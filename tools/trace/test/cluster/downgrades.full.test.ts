@@ -44,8 +44,11 @@ async function keys(client: Client): Promise<readonly string[]> {
 const dropPrevious = {
   format: 6,
   oldestRelease: '1.5.0',
+  before: { settings: { autoCompaction: false, quotaBytes: 100_000 } },
   async prepare(client) {
-    await client.execute({ type: 'quota', bytes: 100_000, history: 1_000_000 });
+    await until(async () =>
+      expect(await client.status()).toMatchObject({ formatVersion: 4, oldestRelease: '1.0.0' }),
+    );
     for (const key of ['old/1', 'old/2', 'old/3']) await client.execute(put(key, 30_000));
   },
   async cause(client) {
@@ -197,7 +200,7 @@ describe.each(['SIGKILL', 'SIGTERM'])('after %s at each write around', (signal) 
 
 test('a member that stops just before a switch gets nothing as 1.4.0, and catches up as 1.5.0', async () => {
   const cluster = await clusterOfReleases(three);
-  await startAll(cluster, 'current');
+  await startAll(cluster, 'current', dropPrevious.before);
   await untilAnnounced(cluster);
   const client = await cluster.connect();
   await dropPrevious.prepare(client);
@@ -209,7 +212,7 @@ test('a member that stops just before a switch gets nothing as 1.4.0, and catche
   await dropPrevious.cause(client);
   await dropPrevious.write(client, 'new/1');
 
-  await cluster.start(stopped, '1.4.0');
+  await cluster.start(stopped, '1.4.0', dropPrevious.before);
   const reportOf = async (id: string) => (await cluster.reports()).find((report) => report.id === id);
   await until(async () => expect((await reportOf(leader))?.status?.tooOld).toEqual([stopped]));
   const { index = 0 } = (await reportOf(stopped))?.status ?? {};
@@ -219,7 +222,7 @@ test('a member that stops just before a switch gets nothing as 1.4.0, and catche
   expect(await reportOf(stopped)).toMatchObject({ status: { index }, problem: expect.any(String) });
   await cluster.processes.get(stopped)?.stop();
 
-  await cluster.start(stopped, '1.5.0');
+  await cluster.start(stopped, '1.5.0', dropPrevious.before);
   await until(async () =>
     expect((await synod(['status', '--config', join(cluster.dir, 'a1.json')])).stdout).toMatch(
       /needs Synod 1\.5\.0 or later[^]*all 3 members are healthy/,
