@@ -214,7 +214,7 @@ export function createComponents(
     },
   };
   const diskSpace = monitorDiskSpace(context, { versions, snapshots });
-  const filter = createInputFilter(context, host, requests, {
+  const filter = createInputFilter(context, host, requests, diskSpace, {
     // A leader that is low on disk space pauses only after it has transferred leadership.
     isPausedForSpace: () => diskSpace.isPausedForSpace && replica.status.role !== 'leading',
     hasState: () => hasState({ replica }),

@@ -35,3 +35,19 @@ it('a member with a full disk pauses if a quorum of peers has free space, and ot
   peers.clear();
   expect(await check()).toEqual([false, false, false]);
 });
+
+it('a write to a full disk takes at most half of the space that is left', async () => {
+  const disk = createDiskSpaceMonitor({
+    id: 'a1',
+    freeBytes: async () => 32_768 + 1000,
+    reserveBytes: () => Infinity,
+    peerDisks: () => new Map(),
+    isQuorum: () => false,
+    log: () => {},
+  });
+  await disk.check();
+  const allocated = [501, 500, 500, 250, 0].map((bytes) => disk.allocate(bytes));
+  expect(allocated).toEqual([false, true, false, true, true]);
+  await disk.check();
+  expect(disk.allocate(500)).toBe(true);
+});

@@ -18,6 +18,8 @@ interface DiskSpaceOptions {
 export interface DiskSpaceMonitor {
   /** Measures the local disk. Call it periodically. */
   check(): Promise<void>;
+  /** Whether the log may grow by this much on a full disk. A write takes at most half of the space that is left. */
+  allocate(bytes: number): boolean;
   /** Whether the local disk's free space has dropped below the reserve, and has not recovered yet. */
   readonly isFull: boolean;
   /** Whether this member should stop participating: its disk is full, and the members with free space form a quorum. */
@@ -35,6 +37,9 @@ export interface DiskSpaceMonitor {
  */
 const maxHysteresisBytes = 67_108_864;
 
+/** The space that a full disk keeps for promises, segment headers and a restart. */
+const floorBytes = 32_768;
+
 export function createDiskSpaceMonitor({
   id,
   freeBytes,
@@ -45,6 +50,7 @@ export function createDiskSpaceMonitor({
   log,
 }: DiskSpaceOptions): DiskSpaceMonitor {
   let isFull = false;
+  let leftBytes = 0;
   const membersWithSpace = (): ReadonlySet<NodeId> => {
     const peersWithSpace = [...peerDisks()].flatMap(([other, full]) => (full ? [] : [other]));
     return new Set(isFull ? peersWithSpace : [id, ...peersWithSpace]);
@@ -62,6 +68,7 @@ export function createDiskSpaceMonitor({
       // A failing disk is detected by the next write.
       const bytes = await measure(neededBytes).catch(() => undefined);
       if (bytes === undefined) return;
+      leftBytes = bytes - floorBytes;
       const isFullNow = bytes < neededBytes;
       if (isFullNow === isFull) return;
       isFull = isFullNow;
@@ -72,6 +79,11 @@ export function createDiskSpaceMonitor({
         log({ level: 'error', event: 'disk-full', fields, message });
       } else
         log({ level: 'info', event: 'disk-free', fields, message: `${id} has enough free disk space again` });
+    },
+    allocate(bytes) {
+      if (bytes > Math.max(0, leftBytes / 2)) return false;
+      leftBytes -= bytes;
+      return true;
     },
     get isFull() {
       return isFull;

@@ -8,6 +8,7 @@ test('a request does not overtake those that were held during the handshake', ()
     { handshake, applyStream: { isBehind: false }, options: {} } as never,
     { step } as never,
     {} as never,
+    { isFull: false, allocate: () => true },
     { isPausedForSpace: () => false, hasState: () => true },
   );
   for (const id of [1, 2]) filter.step({ type: 'barrier', id });

@@ -1,4 +1,5 @@
 import { type LogInput, requiresLogVoter, resolveTiming } from '@synod/replica';
+import type { DiskSpaceMonitor } from './disk-space.js';
 import type { Host } from './host.js';
 import type { MemberOptions } from './options.js';
 import type { PendingRequests } from './requests.js';
@@ -12,6 +13,15 @@ export interface InputFilter {
 
 type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
 
+/** What the commands of an input may add to the write-ahead log, with a generous allowance for framing. */
+function bytesToStore(input: LogInput): number {
+  const item = input.type === 'message' ? input.message : input;
+  const add = (sum: number, command?: Uint8Array): number => sum + (command ? command.length + 128 : 0);
+  if (item.type === 'propose' || item.type === 'request') return add(0, item.command);
+  const batches = item.type === 'chosen' ? item.batches : item.type === '2a' ? [item.batch] : [];
+  return batches.flatMap(({ commands }) => commands).reduce(add, 0);
+}
+
 /**
  * Withholds inputs from a replica that must not participate yet: either the identity handshake is incomplete, or the
  * replica is still waiting for its initial snapshot. If such replicas could vote and all other members failed, they
@@ -19,7 +29,7 @@ type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
  *
  * It also pauses a replica whose application is too far behind or whose disk is nearly full. A paused replica behaves
  * like a suspended process: the others continue, and it catches up later. Unapplied commands therefore cannot exhaust
- * its memory.
+ * its memory. Commands that a full disk cannot store count as lost, because a failed write would stop the member.
  *
  * @param isPausedForSpace whether the member has stopped participating because its disk is nearly full
  * @param hasState whether the member has the application state at the start of its log
@@ -28,6 +38,7 @@ export function createInputFilter(
   { handshake, applyStream, options }: MemberOptions,
   host: Host,
   clients: PendingRequests,
+  diskSpace: Pick<DiskSpaceMonitor, 'isFull' | 'allocate'>,
   { isPausedForSpace, hasState }: Readonly<Record<'isPausedForSpace' | 'hasState', () => boolean>>,
 ): InputFilter {
   const { requestTimeout } = resolveTiming(options.timing);
@@ -47,7 +58,7 @@ export function createInputFilter(
     updatePaused();
     isReady ||= hasState();
     const isClient = input.type === 'propose' || input.type === 'barrier';
-    if (isPaused) {
+    if (isPaused || (diskSpace.isFull && !diskSpace.allocate(bytesToStore(input)))) {
       if (isClient) clients.complete(input.id, { type: 'not-executed' });
     } else if (isReady && (handshake.isParticipating || !requiresLogVoter(input))) {
       // The leader drops a forwarded request that a later one has overtaken.

@@ -98,6 +98,7 @@ export function startMember(context: MemberOptions): Member {
   context.channel[onDisconnect] = (peer) => versions.onDisconnect(peer);
   // The peers send no entries until they have this announcement.
   versions.tick(false);
+  void components.diskSpace.check();
   let now = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
