@@ -65,6 +65,8 @@ export class SnapshotManager {
   #lastSize = 0;
   /** The total size of the commands executed since the last snapshot started. */
   #logBytes = 0;
+  /** The size of the log at the start, until a snapshot replaces it. A paused member may execute none of it. */
+  #recoveredBytes = 0;
   /** The members that are waiting for the first snapshot. */
   readonly #waitingPeers = new Set<NodeId>();
   /** Settles when the last snapshot commit has finished. Snapshots are committed one at a time. */
@@ -89,12 +91,16 @@ export class SnapshotManager {
     // After a reconfiguration, the log can have a snapshot at slot 0, so -1 means that there is none yet.
     this.#latestSlot = store.recovered.snapshot?.slot ?? (store.beginning === undefined ? 0 : -1);
     this.#offeredSlot = this.#latestSlot;
+    for (const record of store.recovered.records)
+      if (record.type !== 'promise')
+        for (const { length } of record.batch.commands) this.#recoveredBytes += length;
     this.transfers = createTransfers({
       ...options,
       store: { readSnapshot: () => store.readSnapshot(), writeSnapshot: async (meta) => this.#write(meta) },
       offeredSlot: () => this.#offeredSlot,
       canAccept: async (size) => {
-        if (options.isPausedForSpace()) return size < this.nextSize && this.#hasSpaceFor(size);
+        if (options.isPausedForSpace())
+          return size < this.nextSize + this.#recoveredBytes && this.#hasSpaceFor(size);
         // If the snapshot does not fit, the member reports a full disk until there is enough space.
         this.#lastSize = Math.max(this.#lastSize, size);
         return this.#hasSpaceFor(size);
@@ -301,6 +307,7 @@ export class SnapshotManager {
         },
       );
       this.#latestSlot = meta.slot;
+      this.#recoveredBytes = 0;
       this.#postponed = undefined;
       onCommit(meta.slot);
       host.stepInOrder({ type, ...meta }, () => {
