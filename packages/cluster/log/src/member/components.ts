@@ -6,7 +6,7 @@ import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
 import { recoveryPointOf } from '../recovery/recovery-point.js';
 import { SnapshotManager } from '../snapshots/manager.js';
-import { marginOf, noSpaceError } from '../snapshots/space.js';
+import { commandBytesOf, marginOf, noSpaceError } from '../snapshots/space.js';
 import { logDirectoryOf } from '../storage/member-disk.js';
 import { isSyncSource } from '../storage/sync-report.js';
 import type { LogStore } from '../store.js';
@@ -193,6 +193,7 @@ export function createComponents(
     executed: () => replica.status.slot,
     freeBytes: () => freeBytesOf(context),
     isPausedForSpace: (): boolean => diskSpace.isPausedForSpace,
+    checkpointBytes: () => commandBytesOf(replica.checkpoint()),
     onPostponed: () =>
       context.log({
         level: 'warn',

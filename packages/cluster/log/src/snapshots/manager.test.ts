@@ -252,3 +252,15 @@ test('stopping waits until the snapshot in progress is discarded', async () => {
   expect([reported, failures, await store.readSnapshot()]).toEqual([[], [], undefined]);
   expect(await manager.maybeSnapshot({ slot: 2, index: 2 }, 99)).toBe(false);
 });
+
+test.each([500, 501])('a checkpoint of %d bytes follows a snapshot only if it fits twice', async (bytes) => {
+  const checkpoint = vi.fn<() => void>();
+  const { manager } = setup(() => ['state'], {
+    host: { step: () => {}, stepInOrder: () => {}, checkpoint, flush: async () => {} },
+    freeBytes: async () => 1000,
+    checkpointBytes: () => bytes,
+  });
+  await manager.maybeSnapshot({ slot: 1, index: 1 }, Infinity);
+  await manager.idle();
+  expect(checkpoint).toHaveBeenCalledTimes(bytes === 500 ? 1 : 0);
+});

@@ -7,7 +7,7 @@ import type { Compaction, RecoveryPoint } from '../recovery/recovery-point.js';
 import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 import { SnapshotBackpressure } from './backpressure.js';
 import { type Chunks, throttleChunks, writeChunks } from './chunks.js';
-import { limitToFreeSpace, marginOf, noSpaceError } from './space.js';
+import { commandBytesOf, limitToFreeSpace, marginOf, noSpaceError } from './space.js';
 import { createTransfers, type Transfers } from './transfers.js';
 
 export interface SnapshotOptions {
@@ -35,6 +35,8 @@ export interface SnapshotOptions {
   readonly freeBytes: () => Promise<number>;
   /** Whether the member has stopped participating because its disk is nearly full. */
   readonly isPausedForSpace: () => boolean;
+  /** The size of the entries that a checkpoint would copy to a new segment. */
+  readonly checkpointBytes?: () => number;
   readonly onPostponed: () => void;
   /** Called when a snapshot is durable. */
   readonly onCommit: (slot: number) => void;
@@ -66,7 +68,7 @@ export class SnapshotManager {
   /** The total size of the commands executed since the last snapshot started. */
   #logBytes = 0;
   /** The size of the log at the start, until a snapshot replaces it. A paused member may execute none of it. */
-  #recoveredBytes = 0;
+  #recoveredBytes: number;
   /** The members that are waiting for the first snapshot. */
   readonly #waitingPeers = new Set<NodeId>();
   /** Settles when the last snapshot commit has finished. Snapshots are committed one at a time. */
@@ -91,9 +93,7 @@ export class SnapshotManager {
     // After a reconfiguration, the log can have a snapshot at slot 0, so -1 means that there is none yet.
     this.#latestSlot = store.recovered.snapshot?.slot ?? (store.beginning === undefined ? 0 : -1);
     this.#offeredSlot = this.#latestSlot;
-    for (const record of store.recovered.records)
-      if (record.type !== 'promise')
-        for (const { length } of record.batch.commands) this.#recoveredBytes += length;
+    this.#recoveredBytes = commandBytesOf(store.recovered.records);
     this.transfers = createTransfers({
       ...options,
       store: { readSnapshot: () => store.readSnapshot(), writeSnapshot: async (meta) => this.#write(meta) },
@@ -290,7 +290,7 @@ export class SnapshotManager {
 
   /** Commits a snapshot and reports it to the replica, unless a later one has been committed. */
   #commit(type: 'snapshot' | 'install', meta: SnapshotMeta, writer: SnapshotWriter): Promise<boolean> {
-    const { host, flushTrace, recovery, onCommit } = this.#options;
+    const { host, flushTrace, recovery, onCommit, freeBytes, checkpointBytes } = this.#options;
     const committed = this.#lastCommit.then(async () => {
       if (meta.slot <= this.#latestSlot) {
         await writer.discard();
@@ -306,6 +306,7 @@ export class SnapshotManager {
           throw error;
         },
       );
+      const free = await freeBytes();
       this.#latestSlot = meta.slot;
       this.#recoveredBytes = 0;
       this.#postponed = undefined;
@@ -315,7 +316,8 @@ export class SnapshotManager {
         for (const to of this.#waitingPeers) this.transfers.offer(to);
         this.#waitingPeers.clear();
       });
-      host.checkpoint();
+      // Without space for the copy, the old segments stay until the next snapshot, as after a crash.
+      if ((checkpointBytes?.() ?? 0) <= free / 2) host.checkpoint();
       // Only a sync frees the old segments, and an idle or paused member has no other reason for one.
       void host.flush();
       return true;

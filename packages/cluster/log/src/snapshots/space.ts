@@ -1,9 +1,15 @@
+import type { LogRecord } from '@synod/replica';
 import { RuntimeError } from '@synod/runtime';
 import type { SnapshotWriter } from '../store.js';
 
 /** The part of the free space that a snapshot leaves to the write-ahead log, whose writes must not fail. */
 export function marginOf(freeBytes: number): number {
   return Math.min(freeBytes / 8, 67_108_864);
+}
+
+export function commandBytesOf(records: readonly LogRecord[]): number {
+  const commands = records.flatMap((record) => (record.type === 'promise' ? [] : record.batch.commands));
+  return commands.reduce((sum, { length }) => sum + length, 0);
 }
 
 /** Other programs use the disk too, so it is measured again after this many bytes. */
