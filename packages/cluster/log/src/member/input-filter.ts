@@ -13,13 +13,15 @@ export interface InputFilter {
 
 type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
 
-/** What the commands of an input may add to the write-ahead log, with a generous allowance for framing. */
+/** It allows generously for framing. */
+const addCommand = (sum: number, command?: Uint8Array): number => sum + (command ? command.length + 128 : 0);
+
+/** What the commands of an input may add to the write-ahead log. */
 function bytesToStore(input: LogInput): number {
   const item = input.type === 'message' ? input.message : input;
-  const add = (sum: number, command?: Uint8Array): number => sum + (command ? command.length + 128 : 0);
-  if (item.type === 'propose' || item.type === 'request') return add(0, item.command);
+  if (item.type === 'propose' || item.type === 'request') return addCommand(0, item.command);
   const batches = item.type === 'chosen' ? item.batches : item.type === '2a' ? [item.batch] : [];
-  return batches.flatMap(({ commands }) => commands).reduce(add, 0);
+  return batches.flatMap(({ commands }) => commands).reduce(addCommand, 0);
 }
 
 /**

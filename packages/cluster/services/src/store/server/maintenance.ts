@@ -2,7 +2,7 @@ import type { NodeLog } from '@synod/runtime';
 import { openSession } from '../../client/session.js';
 import { decodeData, encodeData } from '../../protocol/data.js';
 import { decodeEntry, encodeEntry } from '../../protocol/entry.js';
-import type { Result } from '../../protocol/results.js';
+import type { Result as CommandResult } from '../../protocol/results.js';
 import type { ServiceStatus } from '../../protocol/status.js';
 import type { Service } from '../../server/service.js';
 import { formats } from '../../state/format.js';
@@ -83,7 +83,7 @@ function withoutRefusedData({ machine, send }: Service): Service['send'] {
     return send(encodeEntry({ ...entry, command: encodeData({ type: 'put' }) }), connection).then(
       (outcome) => {
         // The mode may have ended before the put. A retry keeps the result of an attempt that was executed.
-        const result = outcome.type === 'answered' ? (decodeData(outcome.answer) as Result) : {};
+        const result = outcome.type === 'answered' ? (decodeData(outcome.answer) as CommandResult) : {};
         if (!('refused' in result) || result.refused.code !== 'bad-request') return outcome;
         const refused = { code: 'no-room', message: 'the disks of the members were nearly full.' };
         return { type: 'answered', answer: encodeData({ refused }) };
