@@ -1,7 +1,6 @@
 import type { NodeId } from '@synod/roles';
 import { type ByteRequestHandler, type NodeLog, RuntimeError, type Transport } from '@synod/runtime';
 import type { ApplyStream } from '../apply/stream.js';
-import type { FormatVersion } from '../member/format.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStatus } from '../status.js';
 import type { MemberDisk } from '../storage/member-disk.js';
@@ -20,7 +19,6 @@ export interface ReconfigurableLogOptions {
   readonly disk: MemberDisk;
   readonly logStart: ConfigurationStart | undefined;
   readonly applyStream: ApplyStream;
-  readonly format: FormatVersion;
   readonly log: NodeLog;
   readonly traceQueue: TraceQueue | undefined;
   readonly onRequest: ByteRequestHandler;

@@ -34,6 +34,7 @@ for (const generation of ['old', 'new'])
     named='authorityKeyIdentifier=keyid\\n'
     isCa='basicConstraints=CA:TRUE\\nsubjectKeyIdentifier=hash\\n'
     sign bare a1 a1 ca ca 9 $bare
+    sign server-only a1 a1 ca ca 9 \${bare/,clientAuth/}
     sign issuing a2 issuing ca ca 9 $isCa$named
     sign issuing-bare a2 issuing ca ca 9 $isCa
     sign issuing-expired a2 issuing ca ca -1 $isCa$named
@@ -116,6 +117,8 @@ test.each<[authorities: string, chain: string, refusal?: RegExp]>([
   ['new/ca new/issuing', 'new/below new/issuing-expired'],
   ['new/ca', 'new/below new/issuing-no-ca', /"CN=issuing" is not a CA/],
   ['new/ca-plain', 'new/below new/issuing'],
+  ['new/ca', 'new/server-only', /lacks the extended key usage clientAuth/],
+  ['new/ca', 'new/bare'],
   ['old/ca', 'new/bare', /not signed by any/],
   ['old/ca new/self', 'new/self'],
 ])('with the CA file [%s], a reload of [%s] agrees with OpenSSL', async (authorities, chain, refusal) => {

@@ -96,7 +96,11 @@ export function credentials(files: TlsFiles, owner: CertificateOwner = {}): Curr
     loadedVersion = fileVersionOf(files);
     try {
       for (const file of [files.ca, files.cert]) rejectTruncated(file);
-      adopt(shared, readCredentials(files, member));
+      const loaded = readCredentials(files, member);
+      // Not at a start, because a cluster of one member works without it.
+      if (mayConnect(shared.lastValid) && !mayConnect(loaded))
+        throw new Error(`Invalid certificate ${files.cert}: it lacks the extended key usage clientAuth.`);
+      adopt(shared, loaded);
       return { level: 'info', event: 'certificates-read', fields: { file: files.cert } };
     } catch (error) {
       const { message, cause } = error as Error;
@@ -309,6 +313,7 @@ function readText(file: string): string {
  * client's certificate cannot impersonate a member, whatever its name.
  */
 const serverAuthOid = '1.3.6.1.5.5.7.3.1';
+const clientAuthOid = '1.3.6.1.5.5.7.3.2';
 
 /**
  * Checks that a certificate identifies this member, and returns the problem if not. In all error messages in this
@@ -372,6 +377,11 @@ function checkHost(
   return checkServerIdentity(host, peerCertificate) === undefined
     ? undefined
     : `it is valid for ${formatNames(certificate)}, not for host "${host}"`;
+}
+
+function mayConnect({ options }: Credentials): boolean {
+  const keyUsage = new X509Certificate(options.cert as string).keyUsage as readonly string[] | undefined;
+  return keyUsage?.includes(clientAuthOid) !== false;
 }
 
 function checkKeyUsage({ keyUsage }: X509Certificate): string | undefined {
