@@ -6,7 +6,7 @@
 
 export { bytesOf } from './bytes.js';
 export { type JoinGuard, joinGuard } from './configuration/join-guard.js';
-export { type ApplicationFormat, applicationFormat } from './member/format.js';
+export { type ApplicationFormat, formatOption } from './member/format.js';
 export { reclaimSpace } from './open-log.js';
 export { retainFile } from './recovery/files.js';
 export type { CommandRun, RecoveryNotes } from './recovery/journal.js';

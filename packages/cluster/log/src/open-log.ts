@@ -7,7 +7,6 @@ import type { Configuration, ConfigurationStart, MemberChange } from './configur
 import { waitToJoin } from './configuration/join.js';
 import { openReconfigurableLog, type ReconfigurableLog } from './configuration/reconfigurable-log.js';
 import { barrierError, lengthError, outcomeError } from './errors.js';
-import { FormatVersion } from './member/format.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
 import { recoveryPointOf } from './recovery/recovery-point.js';
@@ -134,7 +133,6 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
       disk,
       logStart: joined?.logStart ?? stored?.logStart,
       applyStream,
-      format: new FormatVersion(options, log),
       log,
       traceQueue,
       fail,

@@ -1,11 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
-import {
-  applicationFormat,
-  type RecoveryPoint,
-  reclaimSpace,
-  recoveryPointOption,
-} from '@synod/log/internal';
+import { type RecoveryPoint, reclaimSpace } from '@synod/log/internal';
 import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
@@ -35,7 +30,7 @@ import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
 import { withInitialSwitch } from './server/version-switch.js';
 import type { AcceptsVersion, StateMachine } from './state/application.js';
-import { formatOf } from './state/format.js';
+import type { OwnFormat } from './state/format.js';
 import { quotaPolicyOf } from './state/quota.js';
 import { deepCopy } from './util/deep-copy.js';
 
@@ -131,7 +126,7 @@ export async function openMember<Command, Result, Query, Reply>(
   extend?: (service: Service, stopped: Promise<void>) => Service,
   metrics?: AdditionalMetrics,
   applicationTrace?: TraceRecords,
-  ownFormat?: Parameters<typeof formatOf>[1],
+  ownFormat?: OwnFormat,
 ): Promise<OpenedMember<Command, Result, Query, Reply>> {
   const logOptions = toLogOptions(rawOptions);
   const options = withCurrentOptionNames(rawOptions);
@@ -140,7 +135,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const started = createDeferred<void>();
   const reporter = createEventReporter(options, events, started.promise);
   const setup = { options, reporter, trace, hasRecoveryPoint: !extend, onReadable: started.resolve };
-  const machine = await createMachine(create, setup);
+  const machine = await createMachine(create, setup, ownFormat);
   const { state, application, snapshot, onRestored, startup, point, versions } = machine;
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
@@ -154,8 +149,7 @@ export async function openMember<Command, Result, Query, Reply>(
     ...logOptions,
     ...tracing.logOptions,
     ...versions.logOptions(() => service?.readBarrier()),
-    ...recoveryPointOption(point),
-    ...{ [applicationFormat]: formatOf(state, ownFormat) },
+    ...machine.logOptions,
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],

@@ -41,14 +41,16 @@ async function keys(client: Client): Promise<readonly string[]> {
   return kvs.map(({ key }) => String(key));
 }
 
+function untilStatus(client: Client, status: object): Promise<void> {
+  return until(async () => expect(await client.status()).toMatchObject(status));
+}
+
 const dropPrevious = {
   format: 6,
   oldestRelease: '1.5.0',
   before: { settings: { autoCompaction: false, quotaBytes: 100_000 } },
   async prepare(client) {
-    await until(async () =>
-      expect(await client.status()).toMatchObject({ formatVersion: 4, oldestRelease: '1.0.0' }),
-    );
+    await untilStatus(client, { formatVersion: 4, oldestRelease: '1.0.0' });
     for (const key of ['old/1', 'old/2', 'old/3']) await client.execute(put(key, 30_000));
   },
   async cause(client) {
@@ -83,7 +85,7 @@ const switches: Record<string, Switch> = {
     before: { machineVersion: 1 },
     after: { machineVersion: 2 },
     prepare: (client) => client.execute('old'),
-    cause: (client) => until(async () => expect((await client.status()).machineVersion).toBe(2)),
+    cause: (client) => untilStatus(client, { machineVersion: 2 }),
     write: (client, key) => client.execute(key),
     keys: async (client) =>
       Object.entries(await client.read(null)).flatMap(([key, version]) => (version === 2 ? [key] : [])),
@@ -116,6 +118,7 @@ async function runSwitch(cluster: Cluster, change: Switch, stopAt: NonNullable<S
   const client = await cluster.connect();
   await change.prepare?.(client);
   if (change.after) await cluster.stopAll('SIGTERM');
+  else cluster.holdSnapshots();
   cluster.arm();
   if (change.after) await startAll(cluster, 'current', { ...change.after, stopAt });
   const acknowledged: string[] = [];
@@ -125,6 +128,7 @@ async function runSwitch(cluster: Cluster, change: Switch, stopAt: NonNullable<S
   };
   const anyExit = Promise.race(Array.from(cluster.processes.values(), ({ exited }) => exited));
   await Promise.race([work(), anyExit]);
+  cluster.releaseSnapshots();
   const hasEnded = await until(async () => {
     if (cluster.ids.some(cluster.hasExited)) return false;
     await expectFormat(cluster, change);
@@ -156,7 +160,8 @@ async function expectRefusalOrWrites(
       await cluster.start(id, 'current', options);
     }
     // The status had named the oldest release.
-    if (hasEnded) expect(refused).toHaveLength(release < change.oldestRelease ? cluster.ids.length : 0);
+    const expected = release < change.oldestRelease ? cluster.ids.length : 0;
+    expect(refused).toHaveLength(hasEnded ? expected : refused.length);
     const reports = await cluster.reports();
     const isExcluded = (id = '', tooOld: readonly string[] = []) =>
       tooOld.length > 1 || reports.some(({ status }) => status?.tooOld?.includes(id));
@@ -205,7 +210,7 @@ test('a member that stops just before a switch gets nothing as 1.4.0, and catche
   const client = await cluster.connect();
   await dropPrevious.prepare(client);
   const { leader = '' } = await client.status();
-  const [stopped = ''] = three.filter((id) => id !== leader);
+  const stopped = three.find((id) => id !== leader) ?? '';
   await cluster.processes.get(stopped)?.stop();
   // The command of a member that had not noticed the stop yet.
   await client.execute({ type: 'quota', dropPrevious: true });

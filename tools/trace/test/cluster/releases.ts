@@ -57,6 +57,8 @@ export async function clusterOfReleases(ids: readonly string[]) {
     /** Gives the members new addresses for their next start, which no earlier client knows. */
     move,
     arm: () => writeFileSync(join(dir, 'armed'), ''),
+    holdSnapshots: () => writeFileSync(join(dir, 'held'), ''),
+    releaseSnapshots: () => rmSync(join(dir, 'held'), { force: true }),
     async start(id: string, release: Release, { machineVersion, settings, stopAt }: StartOptions = {}) {
       const options = { cluster, members, data: join(data, id), http: await freeAddress(), ...settings };
       const config = join(dir, `${id}.json`);
@@ -72,7 +74,12 @@ export async function clusterOfReleases(ids: readonly string[]) {
               JSON.stringify({ ...options, id }),
             ];
       const preload = stopAt ? ['--import', join(import.meta.dirname, 'stop-at-write.mjs')] : [];
-      const env = { ARMED: join(dir, 'armed'), SIGNAL: stopAt?.signal, POINT: String(stopAt?.point) };
+      const env = {
+        ARMED: join(dir, 'armed'),
+        HELD: join(dir, 'held'),
+        SIGNAL: stopAt?.signal,
+        POINT: String(stopAt?.point),
+      };
       processes.set(id, startProcess(process.execPath, [...preload, ...args], { env }));
     },
     stopAll: (signal?: NodeJS.Signals) =>

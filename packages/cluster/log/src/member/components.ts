@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { defaultReplicaLimits, type LogStep, openReplica, type ReplicaStatus } from '@synod/replica';
+import { defaultReplicaLimits, type LogStep, openReplica, type Replica } from '@synod/replica';
 import { quorumSystem } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
 import { skippedIndexCount } from '../configuration/configuration.js';
@@ -12,6 +12,7 @@ import { isSyncSource } from '../storage/sync-report.js';
 import type { LogStore } from '../store.js';
 import { type MemberTrace, RotatingTrace } from '../trace/rotating-trace.js';
 import { createDiskSpaceMonitor, type DiskSpaceMonitor } from './disk-space.js';
+import { FormatVersion } from './format.js';
 import { type ExternalEffect, Host } from './host.js';
 import { createInputFilter, type InputFilter } from './input-filter.js';
 import type { MemberOptions } from './options.js';
@@ -25,7 +26,8 @@ const defaults = { snapshotEveryBytes: 16_777_216, reserveBytes: 268_435_456 };
 
 export interface Components {
   readonly recorder: MemberTrace;
-  readonly replica: { readonly status: ReplicaStatus };
+  readonly replica: Pick<Replica, 'status' | 'checkpoint'>;
+  readonly format: FormatVersion;
   readonly host: Host;
   readonly peers: Peers;
   readonly versions: VersionTracker;
@@ -150,35 +152,21 @@ async function makeRoomFor(context: MemberOptions, bytes: number): Promise<void>
   if (missingBytes > 0) await point.makeRoom(missingBytes, () => {});
 }
 
-/**
- * Creates and connects the components of a member.
- *
- * @param perform runs an effect of the replica
- * @returns the components, and the replica's first step. That step holds the whole recovered log, so do not retain it
- */
-export function createComponents(
+function createSnapshotManager(
   context: MemberOptions,
-  perform: (effect: ExternalEffect) => void,
-): readonly [Components, LogStep] {
-  const { cluster, options, store, handshake, format, fail } = context;
+  {
+    recorder,
+    replica,
+    host,
+    peers,
+    format,
+  }: Pick<Components, 'recorder' | 'replica' | 'host' | 'peers' | 'format'>,
+  isPausedForSpace: () => boolean,
+): SnapshotManager {
+  const { cluster, options, store, fail } = context;
   const { id, snapshot, snapshotEvery = defaults.snapshotEveryBytes } = options;
-  const { recorder, replica, start } = recoverReplica(context);
   const recoveredIndex = replica.status.index;
-  const versions = createVersionTracker(
-    cluster.acceptors.filter((other) => other !== id),
-    (other, message) => peers.send(other, message),
-  );
-  const peers: Peers = createPeers(context, recorder, versions);
-  const requests = createPendingRequests();
-  const beforeSync = (): void => {
-    // A rotating trace may lag behind the WAL by at most the promises and votes that one fsync writes.
-    if (options.rotatingTrace !== undefined) recorder.flush();
-    handshake.persistPositionsIfDue();
-  };
-  format.open(store);
-  const beforeAppend = format.beforeAppend.bind(format);
-  const host = new Host({ id, replica, store, recorder, perform, fail, beforeAppend, beforeSync });
-  const snapshots = new SnapshotManager({
+  return new SnapshotManager({
     store,
     host,
     recovery: { point: recoveryPointOf(options), configuration: context.configuration },
@@ -192,7 +180,7 @@ export function createComponents(
     flushTrace: () => recorder.flush(),
     executed: () => replica.status.slot,
     freeBytes: () => freeBytesOf(context),
-    isPausedForSpace: (): boolean => diskSpace.isPausedForSpace,
+    isPausedForSpace,
     checkpointBytes: () => commandBytesOf(replica.checkpoint()),
     onPostponed: () =>
       context.log({
@@ -201,20 +189,54 @@ export function createComponents(
         fields: {},
         message: noSpaceError().message,
       }),
-    onCommit: (slot) => format.onSnapshot(store, slot),
+    onCommit: (slot) => format.onSnapshot(slot),
     makeRoomFor: (bytes) => makeRoomFor(context, bytes),
     onIdle: () => context.applyStream.retrySnapshot(),
     fail,
   });
+}
+
+/**
+ * Creates and connects the components of a member.
+ *
+ * @param perform runs an effect of the replica
+ * @returns the components, and the replica's first step. That step holds the whole recovered log, so do not retain it
+ */
+export function createComponents(
+  context: MemberOptions,
+  perform: (effect: ExternalEffect) => void,
+): readonly [Components, LogStep] {
+  const { cluster, options, store, handshake, log, fail } = context;
+  const { id } = options;
+  const { recorder, replica, start } = recoverReplica(context);
+  const format = new FormatVersion(options, store, log);
+  const versions = createVersionTracker(
+    cluster.acceptors.filter((other) => other !== id),
+    (other, message) => peers.send(other, message),
+  );
+  const peers: Peers = createPeers(context, recorder, versions, format);
+  const requests = createPendingRequests();
+  const beforeSync = (): void => {
+    // A rotating trace may lag behind the WAL by at most the promises and votes that one fsync writes.
+    if (options.rotatingTrace !== undefined) recorder.flush();
+    handshake.persistPositionsIfDue();
+  };
+  const beforeAppend = format.beforeAppend.bind(format);
+  const host = new Host({ id, replica, store, recorder, perform, fail, beforeAppend, beforeSync });
+  const snapshots = createSnapshotManager(
+    context,
+    { recorder, replica, host, peers, format },
+    () => diskSpace.isPausedForSpace,
+  );
   const source: LogSource = {
     open: () => snapshots.open(),
     onSlotApplied(meta, bytes) {
       recorder.onApplied?.(meta.slot);
-      if (format.onApplied(store, meta.slot)) context.applyStream.takeSnapshot();
+      format.onApplied(meta.slot);
       return snapshots.maybeSnapshot(meta, bytes);
     },
   };
-  const diskSpace = monitorDiskSpace(context, { versions, snapshots });
+  const diskSpace: DiskSpaceMonitor = monitorDiskSpace(context, { versions, snapshots });
   const filter = createInputFilter(context, host, requests, diskSpace, {
     // A leader that is low on disk space pauses only after it has transferred leadership.
     isPausedForSpace: () => diskSpace.isPausedForSpace && replica.status.role !== 'leading',
@@ -223,6 +245,7 @@ export function createComponents(
   const components = {
     recorder,
     replica,
+    format,
     host,
     peers,
     versions,

@@ -1,10 +1,14 @@
 import type { LogRecord } from '@synod/replica';
 import type { NodeLog } from '@synod/runtime';
-import { isFormatStore } from '../storage/format.js';
+import { type FormatStore, isFormatStore } from '../storage/format.js';
 import type { LogStore } from '../store.js';
 
-/** The key of an `ApplicationFormat` among the options of a log. */
-export const applicationFormat: unique symbol = Symbol('application format');
+const key = Symbol('application format');
+
+/** Options to add to those of `openLog`. */
+export function formatOption(format: ApplicationFormat): object {
+  return { [key]: format };
+}
 
 /** The format versions of an application's data. A release needs at least that record version to read it. */
 export interface ApplicationFormat {
@@ -12,87 +16,84 @@ export interface ApplicationFormat {
   ofCommand(command: Uint8Array): number;
   /** The version of the current state. Earlier releases must reject a snapshot of it. */
   ofState(): number;
-}
-
-/** Release 1.6.0 is the first that accepts a segment header with a raised version. */
-function oldestReleaseFor(format: number, segment: number): string {
-  if (segment > 1) return '1.6.0';
-  if (format < 5) return '1.0.0';
-  return format === 5 ? '1.1.0' : '1.5.0';
+  /** Whether a command has announced a switch that the state does not show yet. */
+  isSwitching(): boolean;
 }
 
 /**
- * The cluster's format version, as far as this node knows it. It only rises, and the data directory refuses the releases
- * that cannot read it: through a segment header, until a snapshot does. FormatVersions.tla specifies the rule.
+ * The format version that a release needs for this member's log. The data directory refuses all others: through a
+ * segment header, until a snapshot has replaced the record. FormatVersions.tla specifies the rule.
  */
 export class FormatVersion {
-  #version = 1;
   readonly #application: ApplicationFormat | undefined;
+  readonly #store: FormatStore | undefined;
   readonly #log: NodeLog;
-  #store: LogStore | undefined;
-  /** The version that new segments get. */
+  /** The version of the applied state, which only rises. */
+  #applied = 1;
+  #appliedSlot = -1;
+  /** The highest version among the records that no snapshot covers, and the last slot of one that raises the state's. */
   #segment = 1;
-  /** A snapshot from this slot on makes the raised segment version unnecessary. */
-  #coveringSlot = Infinity;
-  #snapshotSlot = -1;
-  #reported = `1 ${oldestReleaseFor(1, 1)}`;
+  #raisedSlot = -1;
+  #reported = '1 1.0.0';
 
-  constructor(options: object, log: NodeLog) {
-    this.#application = (options as { readonly [applicationFormat]?: ApplicationFormat })[applicationFormat];
+  constructor(options: object, store: LogStore, log: NodeLog) {
+    this.#application = (options as { readonly [key]?: ApplicationFormat })[key];
+    this.#store = isFormatStore(store) ? store : undefined;
     this.#log = log;
+    const { segment = 1, format = 1 } = this.#store?.format ?? {};
+    const { snapshot: { slot = 0 } = {}, records } = store.recovered;
+    // `format` may be ahead of the snapshot while a segment is raised. An earlier release has set neither field.
+    if (segment === 1) this.#applied = format;
+    this.beforeAppend(records.filter((record) => record.type !== 'promise' && record.slot > slot));
+    this.#applied = Math.max(format, this.#application?.ofState() ?? 1);
+    this.#updateStore();
   }
 
   get version(): number {
-    return this.#version;
+    return Math.max(this.#applied, this.#segment);
   }
 
+  /** Release 1.6.0 is the first that accepts a raised segment. */
   get oldestRelease(): string {
-    const stored = isFormatStore(this.#store) ? this.#store.format.segment : 1;
-    return oldestReleaseFor(this.#version, Math.max(this.#segment, stored));
+    if (this.#isRaised) return '1.6.0';
+    if (this.#applied < 5) return '1.0.0';
+    return this.#applied === 5 ? '1.1.0' : '1.5.0';
   }
 
-  /** Continues in the log of a configuration. An earlier release may have stored records there without the header. */
-  open(store: LogStore): void {
-    const { segment = 1, format = 1 } = isFormatStore(store) ? store.format : {};
-    this.#store = store;
-    this.#version = Math.max(this.#version, format);
-    this.#setSegment(Math.max(this.#segment, segment));
-    const { snapshot, records } = store.recovered;
-    this.#snapshotSlot = snapshot?.slot ?? -1;
-    this.beforeAppend(records.filter((record) => 'slot' in record && record.slot > this.#snapshotSlot));
+  /** Whether a snapshot would let the releases before 1.6.0 in again. It takes two if a long log follows the first. */
+  get wantsSnapshot(): boolean {
+    return (
+      this.#isRaised && this.#appliedSlot >= this.#raisedSlot && this.#application?.isSwitching() === false
+    );
   }
 
-  /** The version that a release needs in order to store this command after the log so far. */
-  with(command: Uint8Array): number {
-    return Math.max(this.#version, this.#application?.ofCommand(command) ?? 1);
+  ofCommand(command: Uint8Array): number {
+    return this.#application?.ofCommand(command) ?? 1;
   }
 
   beforeAppend(records: readonly LogRecord[]): void {
-    const before = this.#version;
-    for (const record of records)
-      if (record.type !== 'promise')
-        for (const command of record.batch.commands) this.#version = this.with(command);
-    if (this.#version > before) this.#setSegment(this.#version);
-  }
-
-  /** @returns whether to take a snapshot, so that the releases before 1.6.0 can open the directory again */
-  onApplied(store: LogStore, slot: number): boolean {
-    const applied = this.#application?.ofState() ?? 1;
-    if (applied > this.#version) {
-      this.#version = applied;
-      this.#setSegment(this.#segment);
+    for (const record of records) {
+      if (record.type === 'promise') continue;
+      for (const command of record.batch.commands) {
+        const needed = this.ofCommand(command);
+        if (needed <= this.#applied) continue;
+        this.#segment = Math.max(this.#segment, needed);
+        this.#raisedSlot = Math.max(this.#raisedSlot, record.slot);
+        this.#updateStore();
+      }
     }
-    const isCovering = store === this.#store && this.#segment > 1 && applied >= this.#segment;
-    if (!isCovering || slot <= this.#snapshotSlot || slot >= this.#coveringSlot) return false;
-    this.#coveringSlot = slot;
-    return true;
   }
 
-  /** Call it when a snapshot is durable, before the checkpoint that follows it. */
-  onSnapshot(store: LogStore, slot: number): void {
-    if (store !== this.#store) return;
-    this.#snapshotSlot = slot;
-    if (slot >= this.#coveringSlot) this.#setSegment(1);
+  onApplied(slot: number): void {
+    this.#appliedSlot = slot;
+    this.#applied = Math.max(this.#applied, this.#application?.ofState() ?? 1);
+    this.#updateStore();
+  }
+
+  /** Call it when a snapshot is durable. It has the new format, unless the record was never chosen or had no effect. */
+  onSnapshot(slot: number): void {
+    if (slot >= this.#raisedSlot) this.#segment = 1;
+    this.#updateStore();
   }
 
   /** Logs the version and the oldest release, if either has changed. */
@@ -104,9 +105,11 @@ export class FormatVersion {
     this.#log({ level: 'info', event: 'format-version', fields: { version, oldestRelease }, message });
   }
 
-  #setSegment(segment: number): void {
-    this.#segment = segment;
-    this.#coveringSlot = Infinity;
-    if (isFormatStore(this.#store)) this.#store.setFormat({ segment, format: this.#version });
+  get #isRaised(): boolean {
+    return this.#segment > 1 || (this.#store?.format.segment ?? 1) > 1;
+  }
+
+  #updateStore(): void {
+    this.#store?.setFormat({ segment: this.#segment, format: this.#applied });
   }
 }

@@ -82,26 +82,24 @@ function createTraceTicker(
   };
 }
 
-/** Creates a member from its recovered state and starts it. */
-export function startMember(context: MemberOptions): Member {
-  const [components, start] = createComponents(context, (effect): void =>
-    runEffect(context, components, effect),
-  );
-  resume(context, components, start);
-  const { recorder, replica, host, requests, filter, versions } = components;
+function startTicker(
+  context: MemberOptions,
+  components: Components,
+  finalSnapshot: FinalSnapshot,
+  peerIds: readonly NodeId[],
+): NodeJS.Timeout {
+  const { replica, filter, versions } = components;
   const { transfers } = components.snapshots;
   const { id } = context.options;
-  const peerIds = context.cluster.acceptors.filter((other) => other !== id);
   const updateEligibility = trackEligibility(context, components);
   const tickTrace = createTraceTicker(context, components, peerIds);
-  const finalSnapshot = new FinalSnapshot(context, components);
   context.channel[onDisconnect] = (peer) => versions.onDisconnect(peer);
   // The peers send no entries until they have this announcement.
   versions.tick(false);
   void components.diskSpace.check();
   let now = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
-  const ticker = setInterval(() => {
+  return setInterval(() => {
     if (finalSnapshot.isDetached) return;
     updateEligibility();
     filter.tick();
@@ -109,12 +107,25 @@ export function startMember(context: MemberOptions): Member {
     transfers.tick();
     versions.tick(components.diskSpace.isFull);
     now += 1;
-    context.format.report();
-    if (now % diskCheckTicks === 1) void checkDiskSpace(context, components, peerIds);
+    components.format.report();
+    if (now % diskCheckTicks === 0) void requestSnapshots(context, components, peerIds);
     const shouldNotLead = components.diskSpace.isPausedForSpace || isQuarantined(context, id);
     if (shouldNotLead && replica.status.role === 'leading') transferLeadership(context, components);
     requestInitialSnapshot(components, peerIds, now);
   }, timingOf(context.options).tickMs);
+}
+
+/** Creates a member from its recovered state and starts it. */
+export function startMember(context: MemberOptions): Member {
+  const [components, start] = createComponents(context, (effect): void =>
+    runEffect(context, components, effect),
+  );
+  resume(context, components, start);
+  const { recorder, host, requests, filter, versions } = components;
+  const { id } = context.options;
+  const peerIds = context.cluster.acceptors.filter((other) => other !== id);
+  const finalSnapshot = new FinalSnapshot(context, components);
+  const ticker = startTicker(context, components, finalSnapshot, peerIds);
   return {
     submit(command, settle, isStop) {
       const request = requests.add(settle);
@@ -150,7 +161,7 @@ export function startMember(context: MemberOptions): Member {
     takeFinalSnapshot: () => finalSnapshot.take(),
     async stop(failure) {
       clearInterval(ticker);
-      context.format.report();
+      components.format.report();
       host.stop();
       requests.abandonAll();
       await components.snapshots.stop();
@@ -170,13 +181,15 @@ async function untilReclaimed({ snapshots, host }: Components): Promise<void> {
   await purged();
 }
 
-async function checkDiskSpace(
+/** Measures the disk, and requests the snapshots that depend on its space. */
+async function requestSnapshots(
   { applyStream, options }: MemberOptions,
-  { diskSpace, snapshots, peers, host }: Components,
+  { diskSpace, snapshots, peers, host, format }: Components,
   peerIds: readonly NodeId[],
 ): Promise<void> {
   await diskSpace.check();
-  if (await snapshots.shouldRetry()) applyStream.takeSnapshot();
+  const isWanted = format.wantsSnapshot && !diskSpace.isFull && snapshots.isIdle;
+  if (isWanted || (await snapshots.shouldRetry())) applyStream.takeSnapshot();
   // A paused member applies no deletions, so only a peer's smaller snapshot can free its data. But that would end a
   // recovery point, which a doubt may need.
   const hasDoubt = recoveryPointOf(options)?.notes.doubt !== undefined;
@@ -242,7 +255,7 @@ function handlePeerMessage(
     case 'want': // The sender is new, or is paused for lack of space.
       if (!hasState(components)) return;
       snapshots.offer(from);
-      if (!snapshots.hasSnapshot && !snapshots.isPostponed) context.applyStream.takeSnapshot();
+      if (!snapshots.hasSnapshot && snapshots.isIdle) context.applyStream.takeSnapshot();
       return;
     case 'gone-on': // The next configuration has committed its first slot.
       return context.onSuccessorActive();
@@ -298,7 +311,7 @@ function ballotPositionOf(
 }
 
 function statusOf(
-  { options, cluster, configuration, applyStream, handshake, format }: MemberOptions,
+  { options, cluster, configuration, applyStream, handshake }: MemberOptions,
   components: Components,
 ): MemberStatus {
   const { role, leader, ballot, slot, index, base, members } = components.replica.status;
@@ -325,8 +338,8 @@ function statusOf(
     ...(components.diskSpace.isFull ? { full: true as const } : {}),
     ...(components.diskSpace.isQuorumLowOnSpace ? { short: true as const } : {}),
     ...(fullPeers.length > 0 && { fullPeers }),
-    formatVersion: format.version,
-    oldestRelease: format.oldestRelease,
+    formatVersion: components.format.version,
+    oldestRelease: components.format.oldestRelease,
     ...(tooOld.length > 0 && { tooOld }),
     // The highest WAL format version that the members have in common.
     ledger: components.versions.commonRecordVersion(

@@ -4,7 +4,6 @@ import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStore } from '../store.js';
 import type { TraceQueue } from '../trace/trace-queue.js';
-import type { FormatVersion } from './format.js';
 
 /** The dependencies of a member for one membership configuration. */
 export interface MemberOptions extends Pick<Members, 'cluster'> {
@@ -13,7 +12,6 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly configuration: number;
   readonly store: LogStore;
   readonly applyStream: ApplyStream;
-  readonly format: FormatVersion;
   /** Returns the free disk space in bytes, or undefined if it is unknown. */
   readonly freeBytes: () => Promise<number | undefined>;
   readonly channel: ObservedChannel;

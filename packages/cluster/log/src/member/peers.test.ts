@@ -28,10 +28,12 @@ function setup(version: number) {
     channel: { send: (_: string, bytes: Uint8Array) => sent.push(decodePeerMessage(bytes, members)) },
     store: { origin: { position: 0 } },
     handshake: { acceptsFrom: () => true, recordPosition: () => {} },
-    format: { version, with: ([format = 1]) => Math.max(version, format) },
     log: ({ event }: { event: string }) => events.push(event),
   };
-  const peers = createPeers(context as never, noTrace, versions);
+  const peers = createPeers(context as never, noTrace, versions, {
+    version,
+    ofCommand: ([format = 1]) => format,
+  });
   const read = (message: PeerMessage) => peers.read('a2', encodePeerMessage(message, members, 0, undefined));
   return {
     versions,
@@ -39,7 +41,7 @@ function setup(version: number) {
     read,
     announce: (ledger: number) =>
       versions.receive('a2', read({ type: 'versions', wire: 2, ledger, isFull: false }) as never),
-    countSent(...messages: readonly PeerMessage[]) {
+    countSent: (...messages: readonly PeerMessage[]) => {
       for (const message of messages) peers.send('a2', message);
       return sent.splice(0).length;
     },

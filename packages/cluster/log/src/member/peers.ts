@@ -3,8 +3,8 @@ import { CodecError, type LogMessage } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { LogLine } from '@synod/runtime';
 import { createRateLimitedLog } from '@synod/runtime/internal';
-import { supportedFormat } from '../storage/format.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
+import type { FormatVersion } from './format.js';
 import type { MemberOptions } from './options.js';
 import type { VersionTracker } from './versions.js';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.js';
@@ -31,9 +31,10 @@ const typesWithData: ReadonlySet<string> = new Set([
 ]);
 
 export function createPeers(
-  { cluster, channel, store, handshake, log, format }: MemberOptions,
+  { cluster, channel, store, handshake, log }: MemberOptions,
   recorder: MemberTrace,
   versions: Pick<VersionTracker, 'announcedBy'>,
+  format: Pick<FormatVersion, 'version' | 'ofCommand'>,
 ): Peers {
   const members = cluster.acceptors;
   const logRateLimited = createRateLimitedLog(log);
@@ -42,11 +43,9 @@ export function createPeers(
   const maySend = (to: NodeId, sent: PeerMessage): boolean => {
     const message = sent.type === 'log' ? sent.message : sent;
     if (!typesWithData.has(message.type)) return sent.type !== 'log' || !isTooOld(to);
-    const announced = versions.announcedBy(to) ?? 1;
-    if (announced >= supportedFormat) return true;
+    const command = message.type === 'request' ? message.command : undefined;
     return (
-      announced >=
-      (message.type === 'request' && message.command ? format.with(message.command) : format.version)
+      (versions.announcedBy(to) ?? 1) >= Math.max(format.version, command ? format.ofCommand(command) : 1)
     );
   };
   return {

@@ -223,8 +223,9 @@ export class SnapshotManager {
     return performance.now() >= retryAt && this.#hasSpaceFor(bytes + marginOf(bytes));
   }
 
-  get isPostponed(): boolean {
-    return this.#postponed !== undefined;
+  /** Whether no snapshot is in progress or postponed. */
+  get isIdle(): boolean {
+    return this.#inProgress === undefined && this.#postponed === undefined;
   }
 
   /** Abandons the snapshots that are being written. */
@@ -291,6 +292,7 @@ export class SnapshotManager {
   /** Commits a snapshot and reports it to the replica, unless a later one has been committed. */
   #commit(type: 'snapshot' | 'install', meta: SnapshotMeta, writer: SnapshotWriter): Promise<boolean> {
     const { host, flushTrace, recovery, onCommit, freeBytes, checkpointBytes } = this.#options;
+    const commit = (): Promise<void> => writer.commit();
     const committed = this.#lastCommit.then(async () => {
       if (meta.slot <= this.#latestSlot) {
         await writer.discard();
@@ -299,7 +301,6 @@ export class SnapshotManager {
       // The trace must contain the actions that led to this snapshot.
       flushTrace();
       const compaction = type === 'snapshot' ? this.#compaction : undefined;
-      const commit = (): Promise<void> => writer.commit();
       await (recovery?.point?.commit(meta.index, compaction, commit) ?? commit()).catch(
         async (error: unknown) => {
           if (isDiskFull(error)) await writer.discard();

@@ -7,7 +7,7 @@ export const supportedFormat = 6;
 export interface SegmentFormat {
   /** Either 1, or the format version of a record that no snapshot covers yet. Releases up to 1.5.0 accept only 1. */
   readonly segment: number;
-  /** The cluster's format version, which those releases ignore. */
+  /** The format version of the applied state, which those releases ignore. */
   readonly format: number;
 }
 
@@ -15,7 +15,7 @@ export interface SegmentFormat {
 export interface FormatStore {
   /** `segment` is the highest among the segments that a restart would read. */
   readonly format: SegmentFormat;
-  /** Applies to new segments. If `segment` rises, the next write starts one, so no record is durable without it. */
+  /** Applies to new segments. If `segment` changes, the next write starts one, so no record is durable without it. */
   setFormat(format: SegmentFormat): void;
 }
 

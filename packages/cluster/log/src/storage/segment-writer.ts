@@ -53,6 +53,8 @@ export interface SegmentWriter extends FormatStore {
 
 export interface SegmentWriterOptions {
   readonly logDir: LogDirectory;
+  /** The header of the first segment to write. */
+  readonly firstHeader: SegmentHeader;
   /** The existing segments that are still needed, oldest first. New segments follow them. */
   readonly needed: readonly SegmentInfo[];
   /** The log's handshake records so far. Each segment starts with all of them. */
@@ -64,16 +66,13 @@ export interface SegmentWriterOptions {
   readonly segmentBytes: number;
 }
 
-export function createSegmentWriter(
-  options: SegmentWriterOptions,
-  { segment, format }: SegmentFormat,
-): SegmentWriter {
-  const { logDir, nextNumber, purgeBefore, segmentBytes } = options;
-  let current:
-    | { readonly handle: DiskFile; readonly header: SegmentHeader; readonly file: string }
-    | undefined;
+type OpenSegment = { readonly handle: DiskFile; readonly header: SegmentHeader; readonly file: string };
+
+export function createSegmentWriter(options: SegmentWriterOptions): SegmentWriter {
+  const { logDir, firstHeader, nextNumber, purgeBefore, segmentBytes } = options;
+  let current: OpenSegment | undefined;
   let segments = [...options.needed];
-  let versions: SegmentFormat = { segment, format };
+  let versions: SegmentFormat = { segment: firstHeader.segment, format: firstHeader.format };
   const startSegment = async (header: SegmentHeader, records: EncodedRecords): Promise<void> => {
     const { handle, file, info } = await createSegment(
       options,
@@ -93,9 +92,10 @@ export function createSegmentWriter(
       const last = segments.at(-1);
       if (current === undefined || last === undefined) throw new Error('no segment is open');
       const { handle, header, file } = current;
-      if (last.size > segmentBytes || versions.segment > last.segment) {
+      if (last.size > segmentBytes || versions.segment !== last.segment) {
         const { snapshot: _, ...continued } = header;
-        await startSegment({ ...continued, position }, records);
+        // A segment without records is replaced, so its successor must take over its checkpoint.
+        await startSegment(position === header.position ? header : { ...continued, position }, records);
         return;
       }
       const chunks = [encodeSyncMarker(position), ...records.chunks];
@@ -125,9 +125,7 @@ export function createSegmentWriter(
     get format() {
       return { format: versions.format, segment: Math.max(...segments.map((info) => info.segment)) };
     },
-    setFormat(next) {
-      versions = next;
-    },
+    setFormat: (next) => void (versions = next),
     get size() {
       return segments.reduce((sum, { size }) => sum + size, 0);
     },

@@ -33,8 +33,6 @@ export interface WalWriter extends SyncSource {
 }
 
 export interface WalWriterOptions extends Omit<SegmentWriterOptions, 'handshakeRecords'> {
-  /** The header of the first segment to write. */
-  readonly firstHeader: SegmentHeader;
   readonly handshakeRecords: readonly HandshakeRecord[];
 }
 
@@ -52,10 +50,7 @@ export async function startWalWriter(
   const { firstHeader, segmentBytes } = options;
   const retained = new Map<string, HandshakeRecord>();
   for (const record of options.handshakeRecords) retainHandshakeRecord(retained, record);
-  const segments = createSegmentWriter(
-    { ...options, handshakeRecords: () => retained.values() },
-    firstHeader,
-  );
+  const segments = createSegmentWriter({ ...options, handshakeRecords: () => retained.values() });
   await segments.startSegment(firstHeader, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
@@ -69,10 +64,8 @@ export async function startWalWriter(
     // The replica bounds the backlog by backpressure. A limit here could only make the member fail.
     maxBytes: Infinity,
     async write(chunks) {
-      const [header, encoded] = [
-        nextHeader,
-        { chunks, maxSlot: queuedMaxima.maxSlot, maxBal: queuedMaxima.maxBal },
-      ];
+      const header = nextHeader;
+      const encoded = { chunks, maxSlot: queuedMaxima.maxSlot, maxBal: queuedMaxima.maxBal };
       const written = queued;
       [nextHeader, queuedMaxima, queued] = [undefined, maximaOf([]), undefined];
       if (header !== undefined) await segments.startSegment({ ...firstHeader, ...header }, encoded);

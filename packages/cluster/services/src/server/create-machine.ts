@@ -1,6 +1,7 @@
-import { RecoveryPoint } from '@synod/log/internal';
+import { formatOption, RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
 import { createApplication, type StateMachine } from '../state/application.js';
 import { withShadowInstance } from '../state/determinism-check.js';
+import { formatOf, type OwnFormat } from '../state/format.js';
 import { createStateMachine, type SessionStateMachine } from '../state/machine.js';
 import { prepareRehearsal } from '../state/rehearsal.js';
 import { snapshotDefects } from '../state/snapshot-audit.js';
@@ -29,6 +30,8 @@ interface Machine extends RestoreRecorder {
   readonly application: StateMachine;
   readonly point: RecoveryPoint | undefined;
   readonly versions: VersionSupport;
+  /** What the log needs to know about the state machine. */
+  readonly logOptions: object;
   readonly startup: Startup | undefined;
   readonly confirmation: Confirmation | undefined;
 }
@@ -37,6 +40,7 @@ interface Machine extends RestoreRecorder {
 export async function createMachine(
   create: () => StateMachine,
   { options, reporter, trace, hasRecoveryPoint, onReadable }: MachineContext,
+  ownFormat?: OwnFormat,
 ): Promise<Machine> {
   const point =
     hasRecoveryPoint && typeof options.data === 'string' ? new RecoveryPoint(options.data) : undefined;
@@ -60,11 +64,14 @@ export async function createMachine(
     () => startup?.mayBePersistent === true,
     () => confirmation?.acceptedChange ?? 'any',
   );
+  const versions = new VersionSupport(state, rehearse, reporter.report, isUnconfirmed);
+  const format = formatOf(state, () => versions.isPaused, ownFormat);
   return {
     state,
     application,
     point,
-    versions: new VersionSupport(state, rehearse, reporter.report, isUnconfirmed),
+    versions,
+    logOptions: { ...formatOption(format), ...recoveryPointOption(point) },
     confirmation,
     startup,
     snapshot: (record) => (restores ?? state).snapshot(record && (confirmation?.mark(record) ?? record)),

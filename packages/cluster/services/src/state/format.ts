@@ -6,13 +6,17 @@ import type { SessionStateMachine } from './machine.js';
 /** The format version that each feature needs. A member announces the highest one that it supports as `status.ledger`. */
 export const formats = { upgraded: 3, settings: 4, machineVersion: 5, dropPrevious: 6 } as const;
 
-/** @param own the versions of the application's own data. Only the key-value store has them */
+/** The versions of an application's own data. Only the key-value store has them. */
+export type OwnFormat = (state: SessionStateMachine) => Omit<ApplicationFormat, 'isSwitching'>;
+
 export function formatOf(
   state: SessionStateMachine,
-  own?: (state: SessionStateMachine) => ApplicationFormat,
+  isSwitching: () => boolean,
+  own?: OwnFormat,
 ): ApplicationFormat {
   const application = own?.(state);
   return {
+    isSwitching,
     ofCommand(entry) {
       // Release 1.0.0 announces version 5 too, but ignores a switch. The entry that prepares the switch keeps it out,
       // because all members apply that one first.

@@ -11,7 +11,7 @@ import { store } from './state-machine.js';
 /** The format that an entry is said to need, and the one that it gives a new store with an open session. */
 function formatsAround(entry: Uint8Array, before: readonly Entry[] = []): readonly number[] {
   const state = createStateMachine({ ...store(), machineVersion: 2 });
-  const format = formatOf(state, storeFormat);
+  const format = formatOf(state, () => false, storeFormat);
   const entries = [{ type: 'open', ttl: 1000 } as const, ...before].map(encodeEntry);
   for (const [i, bytes] of [...entries, entry].entries()) state.apply(i + 1, bytes);
   return [format.ofCommand(entry), format.ofState()];

@@ -1,7 +1,6 @@
-import type { ApplicationFormat } from '@synod/log/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry, reachesApplication } from '../protocol/entry.js';
-import { formats } from '../state/format.js';
+import { formats, type OwnFormat } from '../state/format.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import type { Fields } from './parse-fields.js';
 import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
@@ -11,7 +10,7 @@ import { stateQuery } from './state-machine.js';
 /** How most commands begin, after the size of their map. They never change the format, so they need not be decoded. */
 const commonPrefixes = ['put', 'txn'].map((type) => encodeData({ type }).subarray(1));
 
-export function storeFormat(machine: SessionStateMachine): ApplicationFormat {
+export function storeFormat(machine: SessionStateMachine): ReturnType<OwnFormat> {
   return {
     ofCommand(entry) {
       const { type, dropPrevious, name, text } = uncommonCommandOf(entry);

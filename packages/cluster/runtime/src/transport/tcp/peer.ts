@@ -47,9 +47,7 @@ export interface Peer extends PeerChannel {
 export function createPeer(context: TcpContext, node: NodeId, address: () => Address): Peer {
   const { limits, counters, credentials, log } = context;
   const greetings = createGreeter(context, node);
-  const onWritten = (frames: number): void => {
-    counters.sent += frames;
-  };
+  const onWritten = (frames: number): void => void (counters.sent += frames);
   const outbox = createOutbox(limits.queue, onWritten, () => greetings.pendingGreeting());
   let wasConnected = false;
   let duplicateIdRejections = 0;

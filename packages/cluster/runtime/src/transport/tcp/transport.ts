@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { IdentityGreeting, NodeId } from '@synod/roles';
+import type { NodeId } from '@synod/roles';
 import { RuntimeError } from '../../error.js';
 import { type Address, formatAddress } from '../address.js';
 import { createByteChannel, onDisconnect } from '../byte-channel.js';
@@ -45,9 +45,6 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     counters.received += 1;
     transport.onReceive(from, envelope);
   };
-  const deliverGreeting = (from: NodeId, greeting: IdentityGreeting | undefined): void => {
-    if (!isStopped) transport.onGreeting?.(from, greeting);
-  };
   const { channel, input } = createByteChannel(
     (to, bytes) => sendBytes(to, bytes),
     () => !isStopped,
@@ -61,7 +58,7 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     },
     deliver,
     greeting: (to) => transport.greeting?.(to),
-    onGreeting: deliverGreeting,
+    onGreeting: (from, greeting) => (isStopped ? undefined : transport.onGreeting?.(from, greeting)),
     onRequest: (request, signal) => transport.onRequest(request, signal),
     channel: input,
     fail: (error) => {

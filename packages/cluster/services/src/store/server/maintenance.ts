@@ -1,8 +1,5 @@
 import type { NodeLog } from '@synod/runtime';
 import { openSession } from '../../client/session.js';
-import { decodeData, encodeData } from '../../protocol/data.js';
-import { decodeEntry, encodeEntry } from '../../protocol/entry.js';
-import type { Result as CommandResult } from '../../protocol/results.js';
 import type { ServiceStatus } from '../../protocol/status.js';
 import type { Service } from '../../server/service.js';
 import { formats } from '../../state/format.js';
@@ -12,7 +9,7 @@ import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { shouldDropPrevious } from '../history-limit.js';
 import { gatedSettings, hasVersionGatedSettings, settingNames } from '../settings.js';
 import type { State } from '../state.js';
-import { stateQuery, store } from '../state-machine.js';
+import { stateQuery } from '../state-machine.js';
 import {
   appliedConfigNoteName,
   editedSettings,
@@ -21,6 +18,7 @@ import {
   settingsCommands,
 } from './configured-settings.js';
 import { HistoryRetention, type RetentionView, settingsVersion } from './history-retention.js';
+import { withoutRefusedData } from './low-disk.js';
 
 /** The interval between maintenance steps while commands are being applied, and while the store is idle. */
 const intervalMs = 50;
@@ -64,31 +62,6 @@ export function maintainStore(
     readBarrier: whenReady(service.readBarrier),
     unconfirmedReadPosition: () =>
       maintenance.startup === undefined ? service.unconfirmedReadPosition() : undefined,
-  };
-}
-
-/** Keeps refused writes from filling the log while disks are low. A malformed put takes the sequence number of each. */
-function withoutRefusedData({ machine, send }: Service): Service['send'] {
-  const rules = store();
-  const mayGrow = (command: Uint8Array): boolean => {
-    try {
-      return rules.allowedWhenDiskFull?.(decodeData(command) as never) === false;
-    } catch {
-      return false;
-    }
-  };
-  return (bytes, connection) => {
-    const entry = machine.isLowDisk ? decodeEntry(bytes) : undefined;
-    if (entry?.type !== 'run' || !mayGrow(entry.command)) return send(bytes, connection);
-    return send(encodeEntry({ ...entry, command: encodeData({ type: 'put' }) }), connection).then(
-      (outcome) => {
-        // The mode may have ended before the put. A retry keeps the result of an attempt that was executed.
-        const result = outcome.type === 'answered' ? (decodeData(outcome.answer) as CommandResult) : {};
-        if (!('refused' in result) || result.refused.code !== 'bad-request') return outcome;
-        const refused = { code: 'no-room', message: 'the disks of the members were nearly full.' };
-        return { type: 'answered', answer: encodeData({ refused }) };
-      },
-    );
   };
 }
 
