@@ -32,7 +32,7 @@ interface Message {
 
 type State = { readonly msgs: Iterable<Message> } & TlaValue;
 
-// The quorums differ in size, so that counting promises cannot stand in for a quorum.
+// The quorums differ in size, so that counting promises cannot replace a quorum.
 const quorums = '{{a1, a2}, {a1, a3}, {a1, a4}, {a2, a3, a4}}';
 const ballots = [0, 1, 2, 3];
 const slots = [1, 2, 3];
@@ -48,7 +48,7 @@ interface Recipe {
   readonly specification: Specification;
   readonly constants: Readonly<Record<string, string>>;
   readonly size: number;
-  /** A sample can miss a rule by chance. `synod mutants` shows that these seeds do not. */
+  /** A random sample can miss a rule. `synod mutants` shows that these seeds do not. */
   readonly seed: number;
 }
 
@@ -67,7 +67,7 @@ const pick = <T>(list: readonly T[], random: Random): T => list[Math.floor(rando
 
 /**
  * Runs the ballots in order, and yields each state with its steps. In each ballot a quorum promises, but many other
- * steps never happen, so that votes stay in a minority and later leaders hear of different ones.
+ * steps never happen, so that votes stay in a minority and later leaders receive different ones.
  */
 function* walk(
   system: TransitionSystem<State>,

@@ -50,7 +50,7 @@ export function isExplained(result: Result, formulas: Formulas | undefined): boo
   return formulas?.differences.some((difference) => runs(result, difference)) === true;
 }
 
-/** A result without figures is violated only if the code threw. */
+/** A result without statistics is violated only if the code threw. */
 export function blamesCode({ divergences, conclusion, compared }: Result): boolean {
   return (
     divergences.some(({ isInCode }) => isInCode) ||
