@@ -127,7 +127,9 @@ async function runSwitch(cluster: Cluster, change: Switch, stopAt: NonNullable<S
     for (const key of ['new/1', 'new/2']) await change.write(client, key).then(() => acknowledged.push(key));
   };
   const anyExit = Promise.race(Array.from(cluster.processes.values(), ({ exited }) => exited));
-  await Promise.race([work(), anyExit]);
+  // The store stays full if a member stops before the switch.
+  const working = work().catch((error: unknown) => expect(error).toMatchObject({ code: 'no-space' }));
+  await Promise.race([working, anyExit]);
   cluster.releaseSnapshots();
   const hasEnded = await until(async () => {
     if (cluster.ids.some(cluster.hasExited)) return false;

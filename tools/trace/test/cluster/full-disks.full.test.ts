@@ -86,6 +86,8 @@ async function startCluster(fullCount: number, diskBytes = largeDiskBytes) {
   const expectReady = () => each(all, async (member) => expect(await member.isReady()).toBe(true));
   for (const member of all) member.serve();
   await expectReady();
+  // The etcd API raises the format, and the snapshot for that restarts the count towards the next one.
+  await each(all, ({ log }) => expect(log).toContain('"oldestRelease":"1.0.0"'));
   return {
     all,
     full,

@@ -56,8 +56,7 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     async Downgrade() {
       throw new EtcdError(
         'unimplemented',
-        'synod does not support downgrades: once the etcd API has been enabled, ' +
-          'earlier versions cannot read the data.',
+        'synod needs no downgrade request: "synod status" names the oldest release that can open the data.',
       );
     },
     AuthStatus: async () => ({ header: member.header(), authRevision: 1 }),
