@@ -128,7 +128,9 @@ async function runSwitch(cluster: Cluster, change: Switch, stopAt: NonNullable<S
   };
   const anyExit = Promise.race(Array.from(cluster.processes.values(), ({ exited }) => exited));
   // The store stays full if a member stops before the switch.
-  const working = work().catch((error: unknown) => expect(error).toMatchObject({ code: 'no-space' }));
+  const working = work().catch((error: { code?: string }) => {
+    if (error.code !== 'no-space') throw error;
+  });
   await Promise.race([working, anyExit]);
   cluster.releaseSnapshots();
   const hasEnded = await until(async () => {
