@@ -288,6 +288,9 @@ const runKind = 2;
 /** Numbers are big-endian. */
 const numberBytes = 6;
 
+/** Where the command begins in a `run` entry. */
+export const commandOffset: number = 1 + 3 * numberBytes;
+
 /** The largest TTL that an entry can encode. */
 export const maxTtlMs: number = 2 ** (8 * numberBytes) - 1;
 
@@ -331,7 +334,7 @@ export function decodeEntry(input: Uint8Array): Entry | undefined {
       session: number(0),
       sequence: number(1),
       ackedSequence: number(2),
-      command: bytes.subarray(1 + 3 * numberBytes),
+      command: bytes.subarray(commandOffset),
     };
   }
   const [type, codec] = Object.entries(codecs).find(([, [kind]]) => kind === bytes[0]) ?? [];
