@@ -34,7 +34,7 @@ export interface MemberStatus {
   readonly short?: true;
   /** The other members whose disks are nearly full, if any. */
   readonly fullPeers?: readonly string[];
-  /** The format version of the member's data, which only rises. Releases up to 1.5.0 omit it. */
+  /** The format version of the member's log, including a switch that may yet be cancelled. Releases up to 1.5.0 omit it. */
   readonly formatVersion?: number;
   /** The oldest release of Synod that can open the member's data directory, such as `1.5.0`. */
   readonly oldestRelease?: string;

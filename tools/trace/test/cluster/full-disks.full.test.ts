@@ -93,7 +93,7 @@ async function startCluster(fullCount: number, diskBytes = largeDiskBytes) {
     full,
     a1,
     a3,
-    /** The members that take part while the disks are full. */
+    /** The members that participate while the disks are full. */
     active: fullCount === 1 ? all.slice(0, 2) : all,
     until,
     each,

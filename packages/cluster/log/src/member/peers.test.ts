@@ -64,7 +64,7 @@ test('a peer gets entries and read indexes only while its announcement covers th
   ]);
 });
 
-test('an earlier release takes part until the switch, but is not asked to propose it', () => {
+test('an earlier release participates until the switch, but is not asked to propose it', () => {
   const { announce, countSent, events } = setup(3);
   announce(5);
   expect([countSent(...withData), countSent(request(1)), countSent(request(6)), events]).toEqual([

@@ -6,9 +6,6 @@ import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { isManagedLimit, noHistoryLimit } from '../history-limit.js';
 import { defaultSettings, settingNoteName } from '../settings.js';
 
-/** The log format version (`status.ledger`) that introduced automatic history retention and support for all settings. */
-export const settingsVersion: number = formats.settings;
-
 /** A member's view of the store and the cluster. */
 export interface RetentionView {
   readonly size: StoreSize;
@@ -62,13 +59,13 @@ export class HistoryRetention {
       limit === noHistoryLimit && fixedLimit === undefined && settings.autoCompaction !== false;
     // A leader on an earlier version does not compact, so if a member on such a version rejoins, any member may restore
     // the state machine's history limit.
-    if (formatVersion === settingsVersion - 1 && isManaged)
+    if (formatVersion === formats.upgraded && isManaged)
       return { type: 'quota', history: baseHistoryBytes, mode: 'managed' };
     if (role !== 'leading') return undefined;
     const targetLimit = fixedLimit ?? this.#managedLimit(view);
     if (targetLimit !== limit) return { type: 'quota', history: targetLimit, mode: 'managed' };
     const recordedLimit = fixedLimit !== undefined && isManagedLimit(fixedLimit) ? fixedLimit : undefined;
-    if (recordedLimit !== settings.historyBytes && formatVersion >= settingsVersion)
+    if (recordedLimit !== settings.historyBytes && formatVersion >= formats.settings)
       return { type: 'note', name: settingNoteName('historyBytes'), text: recordedLimit?.toString() };
     if (settings.autoCompaction === false) return undefined;
     const revision = this.#compactionTarget(view);
@@ -81,7 +78,7 @@ export class HistoryRetention {
     if (settings.autoCompaction === false) return noHistoryLimit;
     const availableBytes = this.#availableBytes(view);
     if (availableBytes <= baseHistoryBytes) return baseHistoryBytes;
-    return availableBytes >= 1.125 * baseHistoryBytes && (view.status.ledger ?? 1) >= settingsVersion
+    return availableBytes >= 1.125 * baseHistoryBytes && (view.status.ledger ?? 1) >= formats.settings
       ? noHistoryLimit
       : limit;
   }

@@ -17,7 +17,7 @@ import {
   type SettingsView,
   settingsCommands,
 } from './configured-settings.js';
-import { HistoryRetention, type RetentionView, settingsVersion } from './history-retention.js';
+import { HistoryRetention, type RetentionView } from './history-retention.js';
 import { withoutRefusedData } from './low-disk.js';
 
 /** The interval between maintenance steps while commands are being applied, and while the store is idle. */
@@ -195,13 +195,11 @@ class Maintenance {
     const view = this.#settingsView(status);
     const edited = editedSettings(configured, view);
     const { ledger: formatVersion = 1 } = status;
-    // Version-gated settings need every member to support `settingsVersion`. Other settings need `settingsVersion - 1`.
+    // The other settings are stored in notes, which need only the upgrade.
     const isGated =
       edited.some((name) => gatedSettings.includes(name)) &&
       !hasVersionGatedSettings(this.#queryRetention().settings);
-    if (
-      isGated ? formatVersion < settingsVersion : !machine.isUpgraded && formatVersion < settingsVersion - 1
-    )
+    if (isGated ? formatVersion < formats.settings : !machine.isUpgraded && formatVersion < formats.upgraded)
       return this.#warnIfUpgradeIsPending(this.#upToDateSince);
     const commands = settingsCommands(configured, view);
     if (commands.length > 0) await this.#run(commands);
