@@ -84,6 +84,8 @@ export function writeRecoverySample(root: string): Promise<RecoverySample> {
     // The second deployment has changed the rules without a version.
     if (third.status().unconfirmed !== undefined) await third.confirmState();
     await until('the switch', () => third.status().machineVersion === 2);
+    // A switch is followed by a snapshot. If that came later, it could replace the commands that must be in the log.
+    await until('its snapshot', () => third.status().oldestRelease !== '1.6.0');
     await third.execute('switched');
     await third.stop();
 
