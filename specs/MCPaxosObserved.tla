@@ -22,8 +22,12 @@ O == INSTANCE ObservedPaxosMembers WITH
         promisedAll <- [a \in Acceptor |-> {}], requested <- {},
         configured <- {}, members <- <<{}>>
 
+Reported(m) == IF m.mbal = -1 THEN {} ELSE {<<m.mbal, m.mval>>}
+
 Logs(m) == CASE m.type = "1a" -> UNCHANGED Decree
-             [] m.type = "1b" -> O!Promise(m.acc, 1, m.bal)
+             [] m.type = "1b" ->
+                   /\ O!Promise(m.acc, 1, m.bal)
+                   /\ O!ReportsHighestVote(m.acc, 1, m.bal, Reported(m), {})
              [] m.type = "2a" -> O!Propose("p", 1, m.bal, m.val)
              [] m.type = "2b" -> O!Accept(m.acc, 1, m.bal, m.val)
 

@@ -10,6 +10,8 @@
 (*    <<action, params, needs>>                                            *)
 (*                                                                         *)
 (* where needs[p], if present, is how many lines of lane p precede it.     *)
+(* A promise with a report has a fourth element: the slots that the reply  *)
+(* covers, and its set of <<slot, ballot, value>>.                         *)
 (* Each run is one behaviour, which ends by printing how far it got.       *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, TLC
@@ -17,6 +19,7 @@ EXTENDS Integers, Sequences, TLC
 CONSTANT Runs
 
 VARIABLES slots, floor, promisedAll, requested, configured, members,
+          learned,  \* the params of the Decide lines, if the run has reports
           run,      \* an index of Runs
           cut,      \* cut[p]: the number of lines taken from lane p
           turns,    \* the unfinished lanes, in the order of their turns
@@ -38,6 +41,13 @@ Step(r, action, p) ==
      [] action = "Decide"     -> P(r)!Decide(p[1], p[2], p[3])
      [] action = "Configure"  -> P(r)!Configure(p[1], p[2], p[3])
 
+Reports(r, node, ballot, covered, votes) ==
+   \A s \in covered \cup {vt[1] : vt \in votes} :
+      P(r)!ReportsHighestVote(
+         node, s, ballot,
+         {<<vt[2], vt[3]>> : vt \in {other \in votes : other[1] = s}},
+         {v \in P(r)!At(s).chosen : <<node, s, v>> \in learned})
+
 lane == Head(turns)
 
 HasLine(r) == cut[lane] < Len(r.lanes[lane])
@@ -46,7 +56,11 @@ TakeLine(r) ==
    /\ HasLine(r)
    /\ \E line \in {r.lanes[lane][cut[lane] + 1]} :
          /\ (\A p \in DOMAIN line[3] : cut[p] >= line[3][p]) = TRUE
+         /\ (Len(line) = 4 => Reports(r, line[2][1], line[2][Len(line[2])],
+                                      line[4][1], line[4][2])) = TRUE
          /\ Step(r, line[1], line[2])
+         /\ learned' = IF r.hasReports /\ line[1] = "Decide"
+                       THEN learned \cup {line[2]} ELSE learned
    /\ cut' = [cut EXCEPT ![lane] = @ + 1]
    /\ blocked' = 0
    /\ UNCHANGED <<run, turns>>
@@ -54,10 +68,12 @@ TakeLine(r) ==
 NextLane(r) ==
    /\ IF HasLine(r) THEN turns' = Append(Tail(turns), lane) /\ blocked' = blocked + 1
       ELSE turns' = Tail(turns) /\ blocked' = blocked
-   /\ UNCHANGED <<slots, floor, promisedAll, requested, configured, members, run, cut>>
+   /\ UNCHANGED <<slots, floor, promisedAll, requested, configured, members>>
+   /\ UNCHANGED <<learned, run, cut>>
 
 Init == \E i \in DOMAIN Runs :
            /\ P(Runs[i])!Init
+           /\ learned = {}
            /\ run = i
            /\ cut = [p \in DOMAIN Runs[i].lanes |-> 0]
            /\ turns = [p \in DOMAIN Runs[i].lanes |-> p]

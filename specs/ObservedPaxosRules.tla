@@ -248,7 +248,27 @@ Next ==
    \/ \E n \in Node, s \in Slot, M \in Configuration : Configure(n, s, M)
 
 Spec == Init /\ [][Next]_vars
-
+-----------------------------------------------------------------------------
+(***************************************************************************)
+(* A promise may log the votes that its reply reports. That adds a guard   *)
+(* to Promise or PromiseAll, so all theorems about Spec still hold.        *)
+(*                                                                         *)
+(* R is the set of <<ballot, value>> pairs that a reports for slot s, and  *)
+(* D is the set of values for which a itself has logged Decide there.      *)
+(***************************************************************************)
+ReportsHighestVote(a, s, b, R, D) ==
+   LET own == At(s).voted[a]
+       Reaches(vt) == \E r \in R : ~Below(r[1], vt[1])
+   IN  /\ \A r \in R : r \in own \/ r[2] \in D
+       /\ \/ \A vt \in own : Reaches(vt)
+          \* A repeated prepare may get the first reply again.
+          \/ /\ HasPromised(a, s, b)
+             /\ \A r \in R : Below(r[1], b)
+             /\ \A vt \in own : Below(vt[1], b) => Reaches(vt)
+          \* A decision may replace the vote, and reach the proposer another
+          \* way. Then only KeepsEarlierValue protects the slot.
+          \/ \E v \in D : R = {} \/ \E r \in R : r[2] = v
+-----------------------------------------------------------------------------
 \* Deprecated: no rule uses these two, but a module or cfg file may name them.
 Disagrees(n, s, N) ==
    \E M \in View(n, s) : /\ M # members[s]

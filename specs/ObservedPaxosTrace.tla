@@ -53,6 +53,12 @@ GroupsAgree(v, decided) == decided \subseteq {v}
 DecideInOneLog(node, slot, value, decided) ==
    /\ Decide(node, slot, value)
    /\ Rule("GroupsAgree", GroupsAgree(value, decided))
+
+\* Precedes a promise that has a report, once for each slot that it concerns.
+Report(node, slot, ballot, reported, decided) ==
+   /\ Rule("ReportsHighestVote",
+           ReportsHighestVote(node, slot, ballot, reported, decided))
+   /\ UNCHANGED vars
 -----------------------------------------------------------------------------
 VARIABLES action, params
 
@@ -68,5 +74,7 @@ TraceNext ==
         [] action = "Configure"  -> Configure(params[1], params[2], params[3])
         [] action = "DecideInOneLog" ->
               DecideInOneLog(params[1], params[2], params[3], params[4])
+        [] action = "Report" ->
+              Report(params[1], params[2], params[3], params[4], params[5])
    /\ UNCHANGED <<action, params>>
 =============================================================================

@@ -90,9 +90,11 @@ function checkLines(
   lines.assertAcceptorsListed();
   const match: OpenedRun['match'] = (order, excused) => mergeAllowingLuck(lines, order, options, excused);
   const lanes = lines.isUnordered ? nodeLanes(lines) : recordedLanes(trace, lines);
+  let unreported: readonly [promise: Line, decision: Line] | undefined;
+  const onDecided = (promise: Line, decision: Line): void => void (unreported ??= [promise, decision]);
   const attempt = (settings: MatcherSettings): Merge =>
     (trace.header.order === 'causal' ? failedPass(lines, lanes, settings) : undefined) ??
-    merge(lines, lanes, new LineMatcher(lines, settings));
+    merge(lines, lanes, new LineMatcher(lines, { ...settings, onDecided }));
   // Trying the stricter rule first lists a proposal as lucky only if the run does not conform with it.
   const strict = attempt(options);
   const lucky = strict.violations.find(({ rule }) => rule === 'AdoptsHighestVote');
@@ -120,7 +122,10 @@ function checkLines(
     const luck =
       lucky &&
       `${placeText(lucky.line)}: ${explain(lucky, new History(lines, strict)).message}. It could no longer be chosen, which is luck unless a leader adopts whole logs; --deny safe-by-luck forbids it`;
-    const unchecked = [...(report.unchecked ?? []), ...uncheckedProperties(merged, history, luck)];
+    const unchecked = [
+      ...(report.unchecked ?? []),
+      ...uncheckedProperties(merged, history, luck, unreported),
+    ];
     report = { ...report, unchecked, situations: countSituations(history) };
   }
   options.onChecked?.(report, {

@@ -134,6 +134,7 @@ function createFollower(lines: RunLines, settings: PaxosOptions): () => boolean 
     const needed = [
       lines.actions.has('Request'),
       lines.actions.has('Configure'),
+      lines.reports.logged > 0,
       acceptorCapacity(lines),
     ].join();
     if (matcher === undefined || model !== needed) {

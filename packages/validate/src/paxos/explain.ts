@@ -7,6 +7,7 @@ import { sentence, valueText } from './line-text.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
 import type { Merge } from './merge.js';
+import type { ReportedVote } from './promise-report.js';
 import { type RuleName, rules } from './rules.js';
 
 export interface Explanation {
@@ -93,6 +94,30 @@ function ignoredVote(line: Line, before: History, rivals: readonly Line[]): Retu
   ];
 }
 
+/** What a promise reports for a slot: the votes that its acceptor has not logged, or else all, the highest first. */
+export function doubtedVotes(line: Line, before: History, slotKey: number): readonly ReportedVote[] {
+  const slot = before.run.slotOf(slotKey);
+  const own = before.lines('Accept', slotKey).filter(({ node }) => node === line.node);
+  const reported = (line.report?.votes ?? []).filter((vote) => vote.slot === slot);
+  const unlogged = reported.filter(
+    (vote) => !own.some((other) => isSameBallot(other, vote) && other.value === vote.value),
+  );
+  return (unlogged.length > 0 ? unlogged : reported).toSorted((a, b) => compareBallots(b.ballot, a.ballot));
+}
+
+const falseReport: FindConflict = (line, before, slotKey) => {
+  const voteText = (vote: ReportedVote): string => `${valueText(vote)} in ballot ${vote.ballot.text}`;
+  const [reported] = doubtedVotes(line, before, slotKey);
+  const vote = highest(before.lines('Accept', slotKey).filter(({ node }) => node === line.node));
+  const where =
+    line.action === 'PromiseAll' && before.run.slotOf(slotKey)
+      ? `in slot ${before.run.slotOf(slotKey)} `
+      : '';
+  const claim = reported === undefined ? 'no vote' : `a vote for ${voteText(reported)}`;
+  const truth = vote === undefined ? 'it has logged none' : `its highest vote is for ${voteText(vote)}`;
+  return [`${where}it reports ${claim}, and ${truth}`, vote === undefined ? [] : [vote]];
+};
+
 const otherConfiguration: FindConflict = (line, before) => {
   const rival = before.configurations.of(line).at(Number(line.slot)) as Change;
   return [`in an earlier line, ${sentence(rival.line)}`, [rival.line]];
@@ -135,6 +160,7 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
   WasProposed: otherProposal,
   KeepsPromise: higherPromise,
   PromisesIncrease: higherPromise,
+  ReportsHighestVote: falseReport,
   PromisedByQuorum: missingPromises,
   ConfigurationAgreement: otherConfiguration,
   OneConfigurationPerBallot(line, before, slotKey) {

@@ -150,7 +150,7 @@ export class History {
   }
 }
 
-export function isSameBallot(a: Line, b: Line): boolean {
+export function isSameBallot(a: Pick<Line, 'ballot'>, b: Pick<Line, 'ballot'>): boolean {
   return a.ballot.key === b.ballot.key;
 }
 

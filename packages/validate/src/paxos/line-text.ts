@@ -4,7 +4,7 @@ import { type Line, signatures } from './lines.js';
 const maxValueLength = 120;
 
 /** A long value gets a checksum, because two batches may differ only in the omitted part. */
-export function valueText({ value }: Line): string {
+export function valueText({ value }: Pick<Line, 'value'>): string {
   if (value.length <= maxValueLength) return value;
   return `${value.slice(0, maxValueLength - 20)}... (CRC ${crc32(value).toString(16)})`;
 }

@@ -13,6 +13,7 @@ import { didYouMean } from '@synod/state-space/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
 import type { PaxosConstants } from './constants.js';
+import { type Parameters, type PromiseReport, readReport, reportParameters } from './promise-report.js';
 import { cached } from './storage/cached.js';
 
 export const signatures = {
@@ -37,6 +38,8 @@ export interface LineFields {
   readonly ballot: Ballot;
   /** For Configure, the sorted names of the acceptors, as JSON. */
   readonly value: string;
+  /** Only for a promise that logs one. */
+  readonly report: PromiseReport | undefined;
 }
 
 /** What a report quotes of an event. */
@@ -88,10 +91,21 @@ export function lineReader({ firstBallot }: PaxosConstants): (event: TraceEvent)
   };
   return (event) => {
     const action = actionOf(event);
-    const { node, group, slot, ballot, value, acceptors } = parametersOf(event, action);
-    if (action !== 'Request' && action !== 'PromiseAll') {
-      hasSlots ??= slot !== undefined;
-      if (hasSlots !== (slot !== undefined))
+    const parameters = parametersOf(event, action);
+    const { node, group, slot, ballot, value, acceptors } = parameters;
+    const report =
+      action === 'Promise' || action === 'PromiseAll'
+        ? readReport(
+            action,
+            parameters,
+            (json) => ballotOf(json, event),
+            (problem) => fail(event, problem),
+          )
+        : undefined;
+    if (action === 'PromiseAll' ? report?.votes.length : action !== 'Request') {
+      const hasSlot = slot !== undefined || action === 'PromiseAll';
+      hasSlots ??= hasSlot;
+      if (hasSlots !== hasSlot)
         fail(
           event,
           'only some lines have a slot. Log it in all of them, and log a promise for all slots as PromiseAll',
@@ -113,6 +127,7 @@ export function lineReader({ firstBallot }: PaxosConstants): (event: TraceEvent)
       slot: nameOf('slot', slot, event),
       ballot: ballot === undefined ? noBallot : ballotOf(ballot, event),
       value: content === undefined ? '' : canonicalText(content),
+      report,
     };
   };
 }
@@ -151,8 +166,6 @@ function actionOf({ action, state, derived, place }: TraceEvent): Action {
   throw new InputError('unknown-action', message, place);
 }
 
-type Parameters = { readonly [name: string]: Json | undefined };
-
 function parametersOf(event: TraceEvent, action: Action): Parameters {
   const all: readonly string[] = signatures[action];
   const logged = (event.parameters === undefined ? [] : parametersJson(event.parameters)) as
@@ -160,11 +173,14 @@ function parametersOf(event: TraceEvent, action: Action): Parameters {
     | readonly Json[];
   const named = Array.isArray(logged) ? byName(logged, all) : (logged as Parameters);
   const isComplete = all.every((name) => name === 'slot' || named[name] !== undefined);
-  if (!isComplete || !Object.keys(named).every((name) => name === 'group' || all.includes(name))) {
+  const optional = reportParameters[action];
+  const isKnown = (name: string): boolean =>
+    all.includes(name) || name === 'group' || optional?.includes(name) === true;
+  if (!isComplete || !Object.keys(named).every(isKnown)) {
     const list = all.join(', ').replace('slot', 'slot (unless there is a single decree)');
     fail(
       event,
-      `${action} has exactly the parameters ${list}, and optionally group; put other data in "meta"`,
+      `${action} has exactly the parameters ${list}, and optionally group${optional ? ` and, by name, ${optional.join(', ')}` : ''}; put other data in "meta"`,
     );
   }
   return named;

@@ -1,5 +1,6 @@
 // Follows one behaviour of ObservedPaxos. It keeps the state slot by slot, and the module checks every line.
 
+import assert from 'node:assert';
 import { type Ballot, ballotRanks, compareBallots } from '@synod/models/internal';
 import { type Conjunct, getOrCreate } from '@synod/state-space/internal';
 import { interval, set, type TlaValue } from '@synod/tla';
@@ -7,6 +8,8 @@ import { type SearchOptions, timeoutError } from '@synod/trace-validation/intern
 import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
 import type { Quorums } from './constants.js';
 import { isAcceptorLine, isSlotLine, type Line } from './lines.js';
+import { OwnVotes } from './own-votes.js';
+import type { ReportedVote } from './promise-report.js';
 import type { RuleName } from './rules.js';
 import type { RunLines } from './run-lines.js';
 import type { ModelLoader, SlotModel, SlotState, Step } from './slot-model.js';
@@ -18,7 +21,7 @@ export interface Violation {
   readonly line: Line;
   readonly rule: RuleName;
   readonly conjunct: Conjunct;
-  /** The key of the slot in which it fails. Only for Configure is that not the line's own. */
+  /** The key of the slot in which it fails. Only for Configure and a report is that not the line's own. */
   readonly slotKey: number;
 }
 
@@ -29,6 +32,10 @@ export interface MatcherSettings {
   readonly allowsLuck?: boolean;
   /** Whether more lines may follow, so that the ballots of a slot cannot be ranked. */
   readonly isGrowing?: boolean;
+  /** Whether only some slots' lines are taken, so that reports cannot be checked. */
+  readonly isSliced?: boolean;
+  /** Called for a report that is right only because its acceptor has decided that slot. */
+  readonly onDecided?: ((promise: Line, decision: Line) => void) | undefined;
 }
 
 /** Its ballots and values are renamed, so that it shares its states with other slots. */
@@ -39,6 +46,12 @@ interface Slot {
   readonly encode: (ballot: Ballot) => readonly number[];
   readonly values: Map<number, number>;
   state: SlotState;
+}
+
+interface FalseReport {
+  readonly index: number;
+  readonly key: number;
+  readonly step: Step;
 }
 
 export class LineMatcher {
@@ -53,6 +66,10 @@ export class LineMatcher {
   /** The highest slot with a line, for each group of a run with Configure. */
   readonly #lastSlots = new Map<number, number>();
   readonly #encoderOfOne = cached((only?: Ballot) => this.#encoder(new Map(only && [[only.key, only]])));
+  /** Undefined if there is no report to check. */
+  readonly #votes: OwnVotes | undefined;
+  /** By node. A merge retries a line in every round, but only the node's own lines can make its report right. */
+  readonly #falseReports = new Map<string, FalseReport>();
   #engine: unknown;
   #matched = 0;
 
@@ -61,6 +78,7 @@ export class LineMatcher {
     this.#settings = settings;
     this.#model = settings.loadModel(moduleConstants(lines, settings));
     this.#stored = lines.createArray();
+    this.#votes = lines.reports.logged > 0 && settings.isSliced !== true ? new OwnVotes(lines) : undefined;
     for (const value of lines.constants.noOps) this.#stored.set(lines.texts.idOf(value), 1);
   }
 
@@ -71,6 +89,7 @@ export class LineMatcher {
   /** Takes the line's step. If that is disabled, returns false and changes nothing. */
   take(line: Line): boolean {
     if (this.#settings.search.expired?.() === true) throw timeoutError(this.#matched, line.logged);
+    if (this.#falseReport(line) !== undefined) return false;
     for (const slot of this.#slotsOf(line)) {
       const next = this.#model.next(slot.state, this.#stepOf(line, slot));
       if (next === false) return false;
@@ -86,6 +105,8 @@ export class LineMatcher {
       compareBallots(line.ballot, this.#floor(line, line.node) ?? line.ballot) >= 0
     )
       this.#stored.set(this.#lines.acceptorKey(line.groupId, line.node), this.#lines.ballotId(line.ballot));
+    this.#votes?.add(line);
+    if (this.#falseReports.size > 0) this.#falseReports.delete(line.node);
     this.#matched += 1;
     return true;
   }
@@ -96,7 +117,47 @@ export class LineMatcher {
       if (this.#model.next(slot.state, step) === false)
         return { line, slotKey: slot.key, ...this.#model.explain(slot.state, step) };
     }
-    throw new Error('expected the line to be disabled');
+    const { key, step } = this.#falseReport(line) ?? assert.fail('expected the line to be disabled');
+    return { line, slotKey: key, ...this.#model.explain(this.#slot(key).state, step) };
+  }
+
+  /** The first slot in which the module rejects the report of a promise. */
+  #falseReport(line: Line): FalseReport | undefined {
+    if (this.#votes === undefined || (line.action !== 'Promise' && line.action !== 'PromiseAll'))
+      return undefined;
+    const known = this.#falseReports.get(line.node);
+    if (known?.index === line.index) return known;
+    for (const [key, votes] of this.#votes.slotsOf(line)) {
+      const slot = this.#slot(key);
+      let step = this.#reportStep(line, slot, votes);
+      if (this.#model.next(slot.state, step) !== false) continue;
+      const decision = this.#votes.decision(line.node, key);
+      step = this.#reportStep(line, slot, votes, decision);
+      if (decision === undefined || this.#model.next(slot.state, step) === false)
+        return this.#falseReports.set(line.node, { index: line.index, key, step }).get(line.node);
+      this.#settings.onDecided?.(line, decision);
+    }
+    return undefined;
+  }
+
+  #reportStep(line: Line, { encode, values }: Slot, votes: readonly ReportedVote[], decision?: Line): Step {
+    // -1 is any value that no line of the slot has.
+    const numberOf = (value: string): number => values.get(this.#lines.texts.idOf(value)) ?? -1;
+    const reported = votes.map(({ ballot, value }) => [encode(ballot), numberOf(value)] as const);
+    const decided = decision === undefined ? [] : [numberOf(decision.value)];
+    const promises = this.#promisesOf(line, [line.node], encode);
+    return [
+      'Report',
+      this.#numberOf(line.node),
+      encode(line.ballot),
+      0,
+      false,
+      promises,
+      [],
+      [],
+      decided,
+      reported,
+    ];
   }
 
   #decidesInOneLog({ action }: Line): boolean {
@@ -116,14 +177,13 @@ export class LineMatcher {
   #slotsOf(line: Line): Iterable<Slot> {
     if (line.action === 'Configure') return this.#reconfigured(line);
     if (!isSlotLine(line)) return [this.#createSlot(line.key, Number.NaN, [line], '')];
-    return [this.#slot(line.key, this.#lines.actions.has('Configure') ? Number(line.slot) : Number.NaN)];
+    return [this.#slot(line.key)];
   }
 
   /** The first slot of a change and, if no other line has made that change, the slots in use that it covers. */
   *#reconfigured(line: Line): Generator<Slot> {
     const start = Number(line.slot);
-    const slotAt = (number: number): Slot =>
-      this.#slot(this.#lines.slotKey(line.groupId, String(number)), number);
+    const slotAt = (number: number): Slot => this.#slot(this.#lines.slotKey(line.groupId, String(number)));
     const timeline = this.#configurations.of(line);
     yield slotAt(start);
     if (timeline.at(start)?.start === start) return;
@@ -136,7 +196,7 @@ export class LineMatcher {
     }
   }
 
-  #slot(key: number, number: number): Slot {
+  #slot(key: number): Slot {
     const { texts } = this.#lines;
     // A state would keep a replaced engine alive.
     if (this.#active.size >= cacheSize || this.#engine !== this.#model.engine) {
@@ -147,6 +207,7 @@ export class LineMatcher {
     }
     return getOrCreate(this.#active, key, () => {
       const id = this.#stored.get(key);
+      const number = this.#lines.actions.has('Configure') ? Number(this.#lines.slotOf(key)) : Number.NaN;
       return this.#createSlot(key, number, this.#lines.withKey(key), id === 0 ? '' : texts.textOf(id));
     });
   }
@@ -168,13 +229,29 @@ export class LineMatcher {
     return ballotRanks(ballots, this.#lines.constants.firstBallot);
   }
 
-  #stepOf(line: Line, { number, encode, values }: Slot): Step {
-    const { action, node, groupId, ballot, valueId } = line;
-    const lines = this.#lines;
-    if (this.#acceptors.size < lines.acceptors.size)
-      this.#acceptors = new Map(Array.from(lines.acceptors, (name, index) => [name, index + 1]));
+  #numberOf(name: string): number {
+    const { acceptors } = this.#lines;
+    if (this.#acceptors.size < acceptors.size)
+      this.#acceptors = new Map(Array.from(acceptors, (acceptor, index) => [acceptor, index + 1]));
     // 0 is any other node.
-    const numberOf = (name: string): number => this.#acceptors.get(name) ?? -1;
+    return this.#acceptors.get(name) ?? -1;
+  }
+
+  #promisesOf(line: Line, acceptors: readonly string[], encode: Slot['encode']): Step[5] {
+    const { groupId, ballot } = line;
+    return acceptors.map((acceptor) => {
+      const floor = this.#floor(line, acceptor);
+      const hasPromised =
+        floor !== undefined &&
+        (floor === ballot || this.#stored.get(this.#lines.promiseKey(groupId, acceptor, ballot)) > 0);
+      return [this.#numberOf(acceptor), floor === undefined ? [] : encode(floor), hasPromised];
+    });
+  }
+
+  #stepOf(line: Line, { number, encode, values }: Slot): Step {
+    const { action, node, ballot, valueId } = line;
+    const lines = this.#lines;
+    const numberOf = (name: string): number => this.#numberOf(name);
     const acceptorsOf = (change: Change | undefined): readonly number[] =>
       change?.acceptors.map(numberOf) ?? [];
     const own = this.#configurations.of(line, node);
@@ -192,13 +269,7 @@ export class LineMatcher {
       return [action, numberOf(node), [], acceptors, false, [], configured, members];
     }
     const voters = action === 'Propose' ? acceptorNames(own.at(number), lines.constants) : [];
-    const promises = (isAcceptorLine(line) ? [node] : voters).map((acceptor) => {
-      const floor = this.#floor(line, acceptor);
-      const hasPromised =
-        floor !== undefined &&
-        (floor === ballot || this.#stored.get(lines.promiseKey(groupId, acceptor, ballot)) > 0);
-      return [numberOf(acceptor), floor === undefined ? [] : encode(floor), hasPromised] as const;
-    });
+    const promises = this.#promisesOf(line, isAcceptorLine(line) ? [node] : voters, encode);
     const value = getOrCreate(values, valueId, () => values.size);
     const isRequested = this.#stored.get(valueId) > 0;
     if (this.#decidesInOneLog(line)) {

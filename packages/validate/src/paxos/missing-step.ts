@@ -1,7 +1,9 @@
 // Decides whether a torn line could be the step that a rejected line needs. In doubt, it could.
 
+import { compareBallots } from '@synod/models/internal';
 import type { SkippedLines, Trace } from '@synod/trace-validation/internal';
-import { type History, isSameBallot } from './history.js';
+import { doubtedVotes } from './explain.js';
+import { type History, highest, isBelow, isSameBallot } from './history.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
 import { quorumRules } from './rules.js';
@@ -11,11 +13,12 @@ type Tear = SkippedLines | undefined;
 type FindTear = (pattern: LinePattern, after?: Line) => Tear;
 
 /** @param before the lines that were taken */
-export function tornStep(trace: Trace, before: History, { line, rule }: Violation): Tear {
+export function tornStep(trace: Trace, before: History, { line, rule, slotKey }: Violation): Tear {
   const [first, second] = trace.leftOut ?? [];
   if (first === undefined) return undefined;
   const isOneStep = second === undefined && Boolean(first.fragment);
-  const find = tearFinder(trace, before, line);
+  const find = tearFinder(trace, before, line, before.run.slotOf(slotKey) !== undefined);
+  if (rule === 'ReportsHighestVote') return tornBeforeReport(find, before, line, slotKey);
   const { node, group, slot, ballot, value, key } = line;
   const change = quorumRules.has(rule) ? find({ action: 'Configure', group }) : undefined;
   const lacksVotes = rule === 'ChosenByQuorum' && !before.lines('Accept', key).some((v) => v.value === value);
@@ -68,16 +71,31 @@ export function tornStep(trace: Trace, before: History, { line, rule }: Violatio
   return tears.find(Boolean);
 }
 
+/** The acceptor may have logged the reported vote, its decision, or this promise before its highest vote. */
+function tornBeforeReport(find: FindTear, before: History, line: Line, slotKey: number): Tear {
+  const own = { node: line.node, group: line.group, slot: before.run.slotOf(slotKey) };
+  const [reported] = doubtedVotes(line, before, slotKey);
+  const vote = highest(before.lines('Accept', slotKey).filter(({ node }) => node === line.node));
+  const mayBeVote = reported && (vote === undefined || compareBallots(reported.ballot, vote.ballot) >= 0);
+  const mayRepeat = vote !== undefined && !isBelow(vote, line);
+  return (
+    (mayBeVote ? find({ action: 'Accept', ...own, ...reported }) : undefined) ??
+    (mayRepeat ? find({ action: line.action, ...own, ballot: line.ballot }) : undefined) ??
+    find({ action: 'Decide', ...own, ...(reported && { value: reported.value }) })
+  );
+}
+
 /** Searches the torn lines that may precede a line. */
 function tearFinder(
   { header, leftOut = [] }: Trace,
   { run }: History,
-  { node, slot, logged }: Line,
+  { node, logged }: Line,
+  hasSlots: boolean,
 ): FindTear {
   const isTotal = header.order === 'total' && !run.isUnordered;
   const tears = leftOut
     .filter(({ isTruncated }) => isTruncated)
-    .map((tear) => ({ tear, couldBe: tornEventTest(tear.fragment ?? '', slot !== undefined) }));
+    .map((tear) => ({ tear, couldBe: tornEventTest(tear.fragment ?? '', hasSlots) }));
   const isInPlace = (tear: SkippedLines, pattern: LinePattern, after?: Line): boolean => {
     const [number = 0] = tear.lines;
     const from = after?.logged.line ?? 0;

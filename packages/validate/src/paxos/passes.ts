@@ -47,7 +47,8 @@ export function failedPass(
   const share = work / all.size;
   for (const [observer, own] of observers) {
     if (clockSum(logs.get(observer)?.at(0) as TraceEvent) >= rank(first)) continue;
-    const run = (part: Logs): Failure | undefined => runPass(lines, part, observer, settings, share);
+    const run = (part: Logs): Failure | undefined =>
+      runPass(lines, part, observer, { ...settings, isSliced: part !== logs }, share);
     const sliced = slice?.(own);
     const failure = sliced !== undefined && run(sliced) === undefined ? undefined : run(logs);
     if (first === undefined || rank(failure) < rank(first)) first = failure;

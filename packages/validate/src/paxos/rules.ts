@@ -21,6 +21,7 @@ export type RuleName =
   | 'WasProposed'
   | 'KeepsPromise'
   | 'PromisesIncrease'
+  | 'ReportsHighestVote'
   | 'PromisedByQuorum'
   | 'AdoptsHighestVote'
   | 'ConfigurationAgreement'
@@ -107,6 +108,13 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
     loggingHint: `a rejection is logged as a promise; a promise is logged before it is durable; ${misordered}`,
     dependsOn: 'own lines',
     isWaivable: true,
+  },
+  ReportsHighestVote: {
+    requirement: "a promise reports the acceptor's highest vote (Paxos Made Simple, section 2.2)",
+    loggingHint:
+      'the reply covers only some slots (log "from" or "to"); a slot that the node has decided lacks its Decide line; "no vote" is not logged as null; Accept is missing, or is logged before it is durable; the value is logged in another form than in Accept',
+    dependsOn: 'own lines',
+    isWaivable: false,
   },
   PromisedByQuorum: {
     requirement: 'a proposer waits until a quorum has promised its ballot (Paxos Made Simple, section 2.2)',

@@ -2,6 +2,7 @@ import { didYouMean, getOrCreate, type TraceHeader } from '@synod/state-space/in
 import { LineOrderChecker, type TraceEvent } from '@synod/trace-validation/internal';
 import { type PaxosConstants, readConstants } from './constants.js';
 import { type Action, fail, isAcceptorLine, type LineFields, lineReader } from './lines.js';
+import { isBounded, isIntegerSlot } from './promise-report.js';
 import { LineStore } from './storage/line-store.js';
 import type { PagedArray } from './storage/pager.js';
 
@@ -35,7 +36,14 @@ export class RunLines extends LineStore {
   readonly #logNames: ReadonlyMap<string, string | undefined>;
   /** The first promise or vote of each node that no configuration lists. */
   readonly unlisted: Map<string, TraceEvent> = new Map();
+  /** How many promises have a report, how many of those report a vote, and how many have none. */
+  readonly reports: { logged: number; withVotes: number; missing: number } = {
+    logged: 0,
+    withVotes: 0,
+    missing: 0,
+  };
   #nonIntegerSlot: TraceEvent | undefined;
+  #hasBounds = false;
 
   /** @throws InputError for an invalid header */
   constructor(header: TraceHeader, logs: RunLines['logs'], together: boolean | undefined) {
@@ -56,6 +64,8 @@ export class RunLines extends LineStore {
     const fields = this.#read(event);
     this.actions.add(fields.action);
     this.#noteAcceptors(fields, event);
+    this.#noteReport(fields);
+    this.#checkSlots(fields, event);
     const index = this.length;
     this.add(fields, event);
     const { file = '' } = event.place;
@@ -77,7 +87,7 @@ export class RunLines extends LineStore {
     if (!this.isUnordered) this.lineOrder.add(event);
   }
 
-  #noteAcceptors({ action, node, slot, value }: LineFields, event: TraceEvent): void {
+  #noteAcceptors({ action, node, value }: LineFields, event: TraceEvent): void {
     if (isAcceptorLine({ action }) && !this.acceptors.has(node)) {
       this.acceptors.add(node);
       this.unlisted.set(node, event);
@@ -86,13 +96,25 @@ export class RunLines extends LineStore {
       this.acceptors.add(acceptor);
       this.unlisted.delete(acceptor);
     }
-    const needsSlot = action !== 'Request' && action !== 'PromiseAll';
-    if (needsSlot && !/^(?:0|-?[1-9]\d{0,14})$/.test(slot ?? '')) this.#nonIntegerSlot ??= event;
-    if (this.#nonIntegerSlot !== undefined && this.actions.has('Configure'))
-      fail(
-        this.#nonIntegerSlot,
-        'in a run with Configure, every slot must be an integer of at most 15 digits',
-      );
+  }
+
+  #noteReport({ action, report }: LineFields): void {
+    if (action !== 'Promise' && action !== 'PromiseAll') return;
+    this.reports[report === undefined ? 'missing' : 'logged'] += 1;
+    if (report === undefined) return;
+    this.reports.withVotes += Math.sign(report.votes.length);
+    this.#hasBounds ||= isBounded(report);
+  }
+
+  #checkSlots({ action, slot, report }: LineFields, event: TraceEvent): void {
+    const isInteger =
+      action === 'PromiseAll'
+        ? report?.votes.every((vote) => isIntegerSlot(vote.slot))
+        : action === 'Request' || isIntegerSlot(slot);
+    if (isInteger === false) this.#nonIntegerSlot ??= event;
+    if (this.#nonIntegerSlot === undefined || !(this.#hasBounds || this.actions.has('Configure'))) return;
+    const cause = this.#hasBounds ? '"from" or "to"' : 'Configure';
+    fail(this.#nonIntegerSlot, `in a run with ${cause}, every slot must be an integer of at most 15 digits`);
   }
 
   /** Call after the last line. Where members change, a candidate may vote and never join. */

@@ -11,7 +11,7 @@ export function countSituations(run: History): NonNullable<TraceReport['situatio
     const counts = action === 'Request' ? undefined : Object.values(situationsIn(key, run));
     if (counts) totals.forEach((total, index) => (total.count += Number(counts[index])));
   }
-  return totals;
+  return [...totals, { name: 'a promise that reports a vote', count: run.run.reports.withVotes }];
 }
 
 function situationsIn(slot: number, run: History): { [name: string]: number | boolean } {

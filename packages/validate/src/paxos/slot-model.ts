@@ -29,7 +29,7 @@ type Numbers = readonly number[];
 
 /** A line, and what it can read of the variables that all slots share. Acceptors are numbered from 1. */
 export type Step = readonly [
-  action: Action | 'DecideInOneLog',
+  action: Action | 'DecideInOneLog' | 'Report',
   node: number,
   ballot: Numbers,
   valueOrAcceptors: number | Numbers,
@@ -38,6 +38,7 @@ export type Step = readonly [
   configured: readonly (readonly [node: number, start: number, acceptors: Numbers])[],
   members: Numbers,
   decided?: Numbers,
+  reported?: readonly (readonly [ballot: Numbers, value: number])[],
 ];
 
 /** A value of `slots`, which is the first variable. */
@@ -173,7 +174,7 @@ export class SlotModel {
   }
 }
 
-const stepActions = [...Object.keys(signatures), 'DecideInOneLog'];
+const stepActions = [...Object.keys(signatures), 'DecideInOneLog', 'Report'];
 
 /** Differs for different steps. It has one character for each number, which is much faster than JSON. */
 export function stepKey(step: Step): string {
@@ -195,8 +196,9 @@ function appendCodes(parts: readonly unknown[], codes: number[]): boolean {
 }
 
 function parametersOf(step: Step): readonly TlaValue[] {
-  const [action, node, ballot, value, , , , , decided = []] = step;
+  const [action, node, ballot, value, , , , , decided = [], reported = []] = step;
   if (action === 'DecideInOneLog') return [node, 1, value, set(decided)];
+  if (action === 'Report') return [node, 1, ballot, set(reported), set(decided)];
   const values = { node, slot: 1, ballot, value, acceptors: set([value].flat()) };
   return signatures[action].map((name) => values[name]);
 }

@@ -4,6 +4,7 @@ import { canonicalText, nameText, readBallot } from '@synod/models/internal';
 import type { Json } from '@synod/tla';
 import { tryParse } from '@synod/trace-validation/internal';
 import { type Action, type LineFields, signatures } from './lines.js';
+import { reportParameters } from './promise-report.js';
 
 /** An absent field stands for any value. */
 export type LinePattern = Partial<LineFields> & { readonly action: Action };
@@ -20,7 +21,7 @@ export function tornEventTest(text: string, hasSlots: boolean): (pattern: LinePa
     );
     return Object.entries(params ?? {}).every(([key, json]) => {
       const name = names.find((other, position) => key === other || key === String(position));
-      if (name === undefined) return false;
+      if (name === undefined) return reportParameters[pattern.action]?.includes(key) === true;
       if (name === 'acceptors' || pattern[name] === undefined) return true;
       if (name === 'ballot') return readBallot(json)?.key === pattern.ballot?.key;
       return (name === 'value' ? canonicalText(json) : nameText(json)) === pattern[name];

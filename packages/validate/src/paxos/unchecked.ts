@@ -1,20 +1,22 @@
 import { Checklist, type Unchecked, type Waiver } from '@synod/checklist/internal';
 import { type History, highest, isBelow } from './history.js';
 import { placeText, sentence } from './line-text.js';
-import { type Action, isAcceptorLine, isSlotLine } from './lines.js';
+import { type Action, isAcceptorLine, isSlotLine, type Line } from './lines.js';
 import type { Merge } from './merge.js';
 
 /**
  * What a conforming run has no evidence for.
  *
  * @param luck describes the first proposal that breaks AdoptsHighestVote
+ * @param unreported the first promise whose report is right only because of its acceptor's decision
  */
 export function uncheckedProperties(
   merged: Merge,
   history: History,
   luck: string | undefined,
+  unreported: readonly [promise: Line, decision: Line] | undefined,
 ): readonly Unchecked[] {
-  const { constants, actions, silentAcceptors, unlisted } = history.run;
+  const { constants, actions, silentAcceptors, unlisted, reports } = history.run;
   const { lanes } = merged;
   const checklist = new Checklist();
   const list = (name: string, waiver: Waiver, reason?: string): void => {
@@ -39,6 +41,17 @@ export function uncheckedProperties(
   const doubt = stepBelowVote(merged, history);
   if (doubt !== undefined) list('the rule VotesIncrease', 'vote-is-no-promise', doubt);
   if (luck !== undefined) list('the rule AdoptsHighestVote', 'safe-by-luck', luck);
+  if (reports.logged > 0 && reports.missing > 0)
+    list(
+      'the reports of some promises',
+      'not-recorded',
+      `${reports.missing} of ${reports.logged + reports.missing} have no parameter "reported"`,
+    );
+  if (unreported !== undefined) {
+    const [promise, decision] = unreported;
+    const reason = `${sentence(decision)} (${placeText(decision)}), and then does not report its highest vote (${placeText(promise)}). That is safe only if the proposer learns the decision`;
+    list('the reports for decided slots', 'not-recorded', reason);
+  }
   const late = lateStart(history);
   if (late !== undefined) list('the first slot of a configuration', 'not-recorded', late);
   const handover = constants.isOneLog === undefined ? likelyHandover(history) : undefined;

@@ -162,9 +162,8 @@ describe('the rules of ObservedPaxos', () => {
   );
 
   it('each have a planted fault', () => {
-    expect(new Set(faults.map(([rule]) => rule)).add('AdoptsHighestVote')).toEqual(
-      new Set(Object.keys(rules)),
-    );
+    const elsewhere = ['AdoptsHighestVote', 'ReportsHighestVote'];
+    expect(new Set([...faults.map(([rule]) => rule), ...elsewhere])).toEqual(new Set(Object.keys(rules)));
   });
 
   it.each([trace, split])(

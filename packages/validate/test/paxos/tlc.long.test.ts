@@ -8,6 +8,7 @@ import { type TraceReport, type ValidateTracesOptions, validateTraces } from '..
 import { LineMatcher } from '../../src/paxos/matcher.js';
 import { networkRun } from './network.js';
 import { ballots, withTuple, write } from './random-runs.js';
+import { bugs as reportBugs, reportingRun } from './reporting-runs.js';
 import { check, chosen, type Line, ndjson, outcomeOf, parse, proposed, split, trace } from './traces.js';
 
 /** Puts a script in front of Java, which filters TLC's output. Returns a count of TLC's starts. */
@@ -91,6 +92,36 @@ describe.skipIf(!hasTlc)('--engine tlc', { timeout: 300_000 }, () => {
     const reports = await expectAgreement(directoryOf(texts), { perDirectory: true });
     expect(new Set(reports.filter((_, i) => i % 5 === 0).map(outcomeOf))).toEqual(new Set(['conforms']));
     expect(reports.some(({ divergence }) => divergence?.causal?.unheard)).toBe(order === 'causal');
+  });
+
+  it.each([false, true])('agrees on reports (a file per node: %s)', async (perDirectory) => {
+    const files = Array.from({ length: 49 }, (_, i) => reportingRun(i, reportBugs[i % 7]).events).flatMap(
+      (events, i) =>
+        (perDirectory ? ['a', 'b', 'c', 'p'] : ['all']).map((node) => [
+          `${1000 + i}/${node}.ndjson`,
+          trace([]) + ndjson(events.filter(({ params }) => !perDirectory || params.node === node)),
+        ]),
+    );
+    const reports = await expectAgreement(writeFiles(Object.fromEntries(files)), { perDirectory });
+    expect(new Set(reports.map(outcomeOf))).toEqual(new Set(['conforms', 'ReportsHighestVote']));
+  });
+
+  it('agrees on arbitrary reports of one slot', async () => {
+    const reports = [null, ...[1, 2, 3].flatMap((ballot) => ['x', 'y'].map((value) => ({ ballot, value })))];
+    const second = 'Promise b 3; Promise c 3; Propose q 3 y; Accept a 3 y';
+    const texts = [
+      `${chosen}; Decide a x`,
+      `${chosen}; Decide b x`,
+      `${proposed}; ${second}; Accept a 1 x`,
+    ].flatMap((before) =>
+      [1, 2, 4].flatMap((ballot) =>
+        reports.map(
+          (reported) =>
+            trace(parse(before)) + ndjson([{ action: 'Promise', params: { node: 'a', ballot, reported } }]),
+        ),
+      ),
+    );
+    expect(await expectAgreement(directoryOf(texts))).toHaveLength(63);
   });
 
   it('takes compound ballots, and compares objects in full', async () => {

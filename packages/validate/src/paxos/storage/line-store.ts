@@ -1,7 +1,9 @@
-import type { Ballot } from '@synod/models/internal';
+import assert from 'node:assert';
+import { type Ballot, readBallot } from '@synod/models/internal';
 import type { Json } from '@synod/tla';
 import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
 import { type Action, type Line, type LineFields, type Logged, signatures } from '../lines.js';
+import { type Parameters, type PromiseReport, readReport } from '../promise-report.js';
 import { cached } from './cached.js';
 import { PagedArray, Pager, wordMask } from './pager.js';
 import { JsonList, Texts } from './texts.js';
@@ -43,6 +45,10 @@ export class LineStore {
 
   slotKey(groupId: number, slot: string | undefined): number {
     return this.texts.idOf(slot === undefined ? `s${groupId}` : `s${groupId} ${slot}`);
+  }
+
+  slotOf(key: number): string | undefined {
+    return /^[sc][\d,]+ (.*)$/s.exec(this.texts.textOf(key))?.[1];
   }
 
   /** The same for a slot in every group. */
@@ -174,11 +180,17 @@ class StoredLine implements Line {
   }
 
   get slot(): string | undefined {
-    return /^[sc][\d,]+ (.*)$/s.exec(this.#store.texts.textOf(this.key))?.[1];
+    return this.#store.slotOf(this.key);
   }
 
   get value(): string {
     return this.#store.texts.textOf(this.valueId);
+  }
+
+  /** It was validated when the line was read, and parameters with a report are stored verbatim. */
+  get report(): PromiseReport | undefined {
+    const ballotOf = (json: Json): Ballot => readBallot(json) as Ballot;
+    return readReport(this.action, this.logged.params as Parameters, ballotOf, assert.fail);
   }
 
   get logged(): Logged {

@@ -8,6 +8,7 @@ import { acceptorsOf } from '../configurations.js';
 import { type Quorums, readConstants } from '../constants.js';
 import { isAcceptorLine, type LineFields, lineReader, signatures } from '../lines.js';
 import { indexesOf, type Lane } from '../merge.js';
+import { covers } from '../promise-report.js';
 
 /** The plain rules enumerate the quorums, and each step of TLC visits every slot. */
 const limits = { acceptors: 11, lines: 100_000, 'lines times slots': 100_000_000 } as const;
@@ -35,8 +36,9 @@ export function runEncoder(
     line.action === 'Configure' ? acceptorsOf(line, constants) : [];
   const voters = lines.filter(isAcceptorLine).map(({ node }) => node);
   const acceptors = new Set([...constants.acceptors, ...voters, ...lines.flatMap(membersOf)]);
-  // Only Configure reads the order of the slots, and they are integers then.
-  const slots = ranks(lines.map(({ slot }) => slot ?? '0').toSorted((a, b) => Number(a) - Number(b)));
+  // Only Configure and the range of a report read the order of the slots, and they are integers then.
+  const stated = lines.flatMap((line) => [line, ...(line.report?.votes ?? [])]);
+  const slots = ranks(stated.map(({ slot }) => slot ?? '0').toSorted((a, b) => Number(a) - Number(b)));
   const steps = orders * lines.length;
   const sizes = { acceptors: acceptors.size, lines: steps, 'lines times slots': steps * slots.size };
   for (const [name, limit] of Object.entries(limits) as [keyof typeof limits, number][])
@@ -47,7 +49,7 @@ export function runEncoder(
       );
 
   const first: Ballot[] = constants.firstBallot ? [constants.firstBallot] : [];
-  const logged = lines.map(({ ballot }) => ballot).filter(({ key }) => key !== '');
+  const logged = stated.map(({ ballot }) => ballot).filter(({ key }) => key !== '');
   const ballots = ranks([...first, ...logged].toSorted(compareBallots).map(({ key }) => key));
   const nodes = new StringTable();
   const values = new StringTable();
@@ -64,7 +66,24 @@ export function runEncoder(
     `FirstBallot |-> ${first[0] ? ballots.get(first[0].key) : -1}`,
     `NoOp |-> ${setText(constants.noOps.map((value) => values.intern(value)))}`,
     `Waived |-> ${setText([...constants.waived, ...skipped, ...unrequested].map((rule) => `"${rule}"`))}`,
+    `hasReports |-> ${lines.some(({ report }) => report) ? 'TRUE' : 'FALSE'}`,
   ];
+  const reports = lines.map(({ action, slot = '0', report }) => {
+    if (report === undefined) return '';
+    const covered =
+      action === 'Promise' ? [slot] : [...slots.keys()].filter((other) => covers(report, other));
+    const [from = 1, to = 0] = [covered[0], covered.at(-1)].map((end) =>
+      end === undefined ? end : slots.get(end),
+    );
+    const votes = report.votes.map((vote) =>
+      tupleText([
+        slots.get(vote.slot ?? '0'),
+        ballots.get(vote.ballot.key),
+        values.intern(vote.value),
+      ] as number[]),
+    );
+    return `, <<${from}..${to}, ${setText(votes)}>>`;
+  });
   const calls = lines.map((line) => {
     const params = {
       node: nodes.intern(line.node),
@@ -77,7 +96,9 @@ export function runEncoder(
   });
   const laneText = (lane: Lane): string =>
     tupleText(
-      indexesOf(lane).map((index, i) => `\n<<${calls[index]}, ${tupleText(lane.needs?.(i) ?? [])}>>`),
+      indexesOf(lane).map(
+        (index, i) => `\n<<${calls[index]}, ${tupleText(lane.needs?.(i) ?? [])}${reports[index]}>>`,
+      ),
     );
   return (lanes) => `[${fields.join(', ')}, lanes |-> ${tupleText(lanes.map(laneText))}]`;
 }

@@ -23,7 +23,7 @@ const cfg = 'INIT Init NEXT Next VIEW Position CHECK_DEADLOCK FALSE\n';
 function rootModule(batch: readonly Replay[]): string {
   return `---- MODULE Runs ----
 EXTENDS Integers
-VARIABLES slots, floor, promisedAll, requested, configured, members, run, cut, turns, blocked
+VARIABLES slots, floor, promisedAll, requested, configured, members, learned, run, cut, turns, blocked
 Runs == ${tupleText(batch.map(({ text }) => text))}
 INSTANCE ObservedPaxosReplay
 ====
