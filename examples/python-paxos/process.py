@@ -29,7 +29,8 @@ def run_acceptor(log: EventLog, trace: Trace, bug: str) -> None:
     def handle(message: dict) -> dict:
         reply = acceptor.handle(message)
         if reply["type"] == "1b":
-            log.write("Promise", ballot=reply["bal"])
+            vote = {"ballot": reply["mbal"], "value": reply["mval"]} if reply["mbal"] >= 0 else None
+            log.write("Promise", ballot=reply["bal"], reported=vote)
         elif reply["type"] == "2b":
             log.write("Accept", ballot=reply["bal"], value=reply["val"])
         return reply

@@ -39,11 +39,17 @@ function asObserved({ header, events: steps, warnings, leftOut }: Trace): Trace 
     if (step.action === 'Phase1a') continue;
     const [action, ...parameters] = lineOf(step, header.spec === 'MultiPaxos');
     if (action === undefined || !parameters.every((json) => json !== undefined)) return undefined;
-    const values = parameters.map(rawPattern);
+    const report = action === 'Promise' ? sentReport(step, parameters) : undefined;
     events.push({
       ...step,
       action,
-      parameters: { by: 'position', values },
+      parameters:
+        report === undefined
+          ? { by: 'position', values: parameters.map(rawPattern) }
+          : {
+              by: 'name',
+              values: new Map(Object.entries(report).map(([name, json]) => [name, rawPattern(json)])),
+            },
       step: undefined,
       state: none,
       derived: none,
@@ -61,6 +67,19 @@ function asObserved({ header, events: steps, warnings, leftOut }: Trace): Trace 
   );
   const fields = { spec: 'ObservedPaxos', constants, loggedClocks, init: none, hidden: [], repeatable: [] };
   return { header: { ...header, ...fields }, events, warnings, leftOut };
+}
+
+/** The parameters of a promise with its report, if the event shows the message that was sent. */
+function sentReport(
+  event: TraceEvent,
+  [node = null, ballot = null]: readonly Json[],
+): Record<string, Json> | undefined {
+  const [sent, ...others] =
+    elementsOf(fieldOf(payloadJson(event).state?.['msgs'], '#contains') ?? [], '#set') ?? [];
+  const [acc, bal, mbal, mval] = ['acc', 'bal', 'mbal', 'mval'].map((name) => fieldOf(sent, name));
+  if (others.length > 0 || acc !== node || bal !== ballot || mbal === undefined || mval === undefined)
+    return undefined;
+  return { node, ballot, reported: mbal === -1 ? null : { ballot: mbal, value: mval } };
 }
 
 /** Whether all logged state follows from the promises and votes so far. State that they do not determine, such as `msgs`, does not. */

@@ -1,4 +1,7 @@
+import { openProject } from '@synod/models/internal';
+import { readTrace } from '@synod/trace-validation/internal';
 import { describe, expect, it } from 'vitest';
+import { stepChecker } from '../../src/paxos/from-steps.js';
 import { bugs, type Event, reportingRun } from './reporting-runs.js';
 import { acceptors, check, chosen, messageOf, ndjson, outcomeOf, parse, proposed, trace } from './traces.js';
 
@@ -266,4 +269,27 @@ it('reads reports through a mapping', async () => {
     return outcomeOf(await check({ 'map.json': map, 'run.log': ndjson(records) }));
   };
   expect([await outcome([entry]), await outcome([])]).toEqual(['conforms', rule]);
+});
+
+it('takes the report from the message in a trace of Paxos.tla', async () => {
+  const checkSteps = await stepChecker(await openProject(undefined));
+  const phase1b = (acc: string, bal: number, mbal: number, mval: string) => ({
+    action: 'Phase1b',
+    params: [acc],
+    state: { maxBal: { [acc]: bal }, msgs: { '#contains': [{ type: '1b', acc, bal, mbal, mval }] } },
+  });
+  const outcome = async (last: object) => {
+    const text = ndjson([
+      { trace: 1, spec: 'Paxos', constants: { Acceptor: acceptors } },
+      phase1b('a', 0, -1, 'None'),
+      phase1b('b', 0, -1, 'None'),
+      { action: 'Phase2a', params: [0, 'x'] },
+      { action: 'Phase2b', params: ['a'], state: { maxVBal: { a: 0 }, maxVal: { a: 'x' } } },
+      last,
+    ]);
+    const report = checkSteps(await readTrace({ chunks: [text], file: 'run' }), ['run']);
+    return report && outcomeOf(report);
+  };
+  expect(await outcome(phase1b('a', 1, 0, 'x'))).toBe('conforms');
+  expect(await outcome(phase1b('a', 1, -1, 'None'))).toBe(rule);
 });

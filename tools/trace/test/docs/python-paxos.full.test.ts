@@ -26,7 +26,7 @@ const skipNote = hasPython ? '' : ' (skipped: needs Python 3.9 or later)';
 const bugs = [
   ['votes-below-promise', 'overtaken', 'KeepsPromise', 'a1', false],
   ['forgets-promise', 'restart', 'PromisesIncrease', 'a1', false],
-  ['hides-vote', 'takeover', 'KeepsEarlierValue', 'p1', true],
+  ['hides-vote', 'takeover', 'ReportsHighestVote', 'a1', true],
   ['ignores-votes', 'takeover', 'KeepsEarlierValue', 'p1', true],
   ['takes-any-majority', 'alone', 'PromisedByQuorum', 'p0', false],
   ['adopts-placeholder', 'calm', 'WasRequested', 'p0', true],

@@ -18,7 +18,7 @@ it.each([
     status: 0,
     stdout: expect.stringMatching(`6  ${engine} .* conforms`),
   });
-  expect(await check(trace.replace(/.*\["west".*\n/, ''))).toMatchObject({
+  expect(await check(trace.replace(/.*"node":"west".*\n/, ''))).toMatchObject({
     status: 1,
     stdout: expect.stringContaining('run.ndjson:3: Propose'),
   });

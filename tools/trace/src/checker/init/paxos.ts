@@ -7,12 +7,12 @@ import type { Template } from './template.js';
 const example = `{"trace":1,"spec":"ObservedPaxos","constants":{"Acceptor":["node-1","node-2","node-3"]}}
 {"action":"Request","params":{"node":"client","value":"red"},"meta":"optional: a client is about to submit a value"}
 {"action":"Request","params":{"node":"client","value":"blue"}}
-{"action":"Promise","params":{"node":"node-1","slot":1,"ballot":[1,"node-1"]},"meta":"a promise is saved; for a single decree, omit every slot"}
-{"action":"Promise","params":{"node":"node-2","slot":1,"ballot":[1,"node-1"]}}
+{"action":"Promise","params":{"node":"node-1","slot":1,"ballot":[1,"node-1"],"reported":null},"meta":"a promise is saved, and its reply reports no vote; for a single decree, omit every slot"}
+{"action":"Promise","params":{"node":"node-2","slot":1,"ballot":[1,"node-1"],"reported":null}}
 {"action":"Propose","params":{"node":"node-1","slot":1,"ballot":[1,"node-1"],"value":"red"},"meta":"accept requests are about to be sent"}
 {"action":"Accept","params":{"node":"node-2","slot":1,"ballot":[1,"node-1"],"value":"red"},"meta":"a vote is saved"}
-{"action":"PromiseAll","params":{"node":"node-3","ballot":[2,"node-3"]},"meta":"a promise for all slots, as in Multi-Paxos"}
-{"action":"PromiseAll","params":{"node":"node-2","ballot":[2,"node-3"]}}
+{"action":"PromiseAll","params":{"node":"node-3","ballot":[2,"node-3"],"reported":[]},"meta":"a promise for all slots, as in Multi-Paxos"}
+{"action":"PromiseAll","params":{"node":"node-2","ballot":[2,"node-3"],"from":1,"reported":[{"slot":1,"ballot":[1,"node-1"],"value":"red"}]},"meta":"optional: the votes in the reply, and the first slot that it covers"}
 {"action":"Propose","params":{"node":"node-3","slot":1,"ballot":[2,"node-3"],"value":"red"},"meta":"the new leader adopts the vote of node-2"}
 {"action":"Accept","params":{"node":"node-3","slot":1,"ballot":[2,"node-3"],"value":"red"}}
 {"action":"Accept","params":{"node":"node-1","slot":1,"ballot":[2,"node-3"],"value":"red"}}
