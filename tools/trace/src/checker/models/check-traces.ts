@@ -3,11 +3,13 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { denyWaivers } from '@synod/checklist/internal';
 import { denyInReport } from '@synod/conformance/internal';
+import { escapeInvisible } from '@synod/conformance/text';
 import { counted } from '@synod/tla';
 import type { TraceReport } from '@synod/validate';
 import { concludeReports, concludeTraces } from '@synod/validate/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import type { ExploreFlags } from '../explore/flags.js';
+import { brokenRuleText } from '../validate/broken-rules.js';
 import { annotations, junitCases } from '../validate/ci-reports.js';
 import { nameOf } from './find-models.js';
 import { type Row, undecidedRow } from './row.js';
@@ -31,21 +33,23 @@ export async function checkTraces(
     constant,
     deny,
   });
+  const isAlone = executions.length === 1;
   const rows = executions.map((found): Row => {
     const searched = [...library, ...found.files.map((file) => dirname(file))];
     const report = denyInReport(withUnsearchedModules(found, unsearched, searched), { deny });
     const test = junitCases([report])[0] as JunitCase;
+    const outcome = `${report.verdict}, ${counted(report.events, 'event')} against ${report.against}`;
+    const rule = isAlone ? [] : escapeInvisible(brokenRuleText(report));
+    // The `not checked` lines of several runs are printed together.
+    const [noted] = isAlone ? [test] : junitCases([{ ...report, unchecked: [] }]);
     return {
       conclusion: denyWaivers(concludeReports([report], [], true), { deny }),
-      outcome:
-        report.verdict === 'could not tell'
-          ? 'not validated'
-          : `${report.verdict}, ${counted(report.events, 'event')} against ${report.against}`,
+      outcome: report.verdict === 'could not tell' ? 'not validated' : [outcome, ...rule].join(', '),
       reason:
         report.verdict === 'could not tell'
           ? report.reason?.replace(`${report.files[0]}`, '').replace(/^[:\d]+ /, '')
           : undefined,
-      notes: test.output?.split('\n') ?? [],
+      notes: noted?.output?.split('\n') ?? [],
       test,
       annotations: annotations([report]),
       result: report,

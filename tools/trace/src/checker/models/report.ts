@@ -2,7 +2,7 @@
 
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import { counted, thousands } from '@synod/tla';
-import type { ShardReport } from '@synod/validate';
+import type { ShardReport, TraceReport } from '@synod/validate';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
 import { escapeXml } from '../../terminal/junit-xml.js';
@@ -12,6 +12,8 @@ import { shardText } from '../../terminal/shard.js';
 import type { ExploreFlags } from '../explore/flags.js';
 import { plainPage, preformatted } from '../reports/plain-page.js';
 import { publishResult } from '../reports/publish.js';
+import { repeatedNote, repeatedRuns } from '../validate/broken-rules.js';
+import { uncheckedByRun } from '../validate/unchecked-runs.js';
 import type { Fate } from './fates.js';
 import { filesOf } from './job.js';
 import type { Plan } from './plan.js';
@@ -105,6 +107,10 @@ function totals(rows: readonly Row[]): string {
 const isAllSaid = (row: Row): boolean =>
   [row.outcome, `${row.test.name}: ${row.reason}`].includes(detailText(row));
 
+function executionsOf(rows: readonly Row[]): readonly TraceReport[] {
+  return rows.flatMap(({ model, result }) => (model === undefined ? [result as TraceReport] : []));
+}
+
 function resultText(result: Result, { color, coverage }: ExploreFlags): string {
   const { rows } = result;
   const { bold } = colours(color);
@@ -113,13 +119,18 @@ function resultText(result: Result, { color, coverage }: ExploreFlags): string {
     for (const note of row.notes ?? [])
       namesByNote.set(note, [...(namesByNote.get(note) ?? []), row.test.name]);
   const notes = Array.from(namesByNote, ([note, names]) => `${names.join(', ')}: ${note}`);
+  const runs = executionsOf(rows);
+  if (runs.length > 1) notes.push(...uncheckedByRun(runs));
+  const unexplained = repeatedRuns(runs);
   const repeated = repeatFinder();
   const details = rows
+    .filter((row) => !unexplained.has(row.result as TraceReport))
     .filter((row) => (!hasPassed(row) || coverage === true) && repeated(row) === undefined && !isAllSaid(row))
     .map(
       (row) =>
         `${bold(`${labels[row.conclusion.verdict].toUpperCase()} ${row.test.name}`)}\n${detailText(row)}`,
     );
+  if (unexplained.size > 0) details.push(repeatedNote);
   const sections = [[...notes, ...planLines(result)].join('\n'), ...details, bold(totals(rows))];
   return `\n${sections.filter(Boolean).join('\n\n')}`;
 }
@@ -131,11 +142,10 @@ function resultJson({ rows, plan, shard, conclusion }: Result): string {
       conclusionJson(own, { format: undefined, ...model, says: outcome, error: test.error, result }),
     ) as unknown;
   });
-  const executions = rows.flatMap(({ model, result }) => (model === undefined ? [result] : []));
   return conclusionJson(conclusion, {
     shard,
     models,
-    executions,
+    executions: executionsOf(rows),
     ignoredFiles: filesWith('left out', plan),
     excludedFiles: filesWith('excluded', plan),
   });

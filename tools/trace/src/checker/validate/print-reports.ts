@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
@@ -14,7 +13,7 @@ import {
 } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { thousands } from '@synod/tla';
-import { type ConcludedTraces, groupByDirectory, uncheckedOf } from '@synod/validate/internal';
+import { type ConcludedTraces, groupByDirectory } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
 import { overriddenChecks } from '../../terminal/overridden.js';
@@ -22,9 +21,11 @@ import { shardText } from '../../terminal/shard.js';
 import { plainTable } from '../../terminal/table.js';
 import { publishResult } from '../reports/publish.js';
 import type { EarlyFinding } from '../reports/request.js';
+import { brokenRuleText, repeatedNote, repeatedRuns } from './broken-rules.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
 import { recordLines, skippedFilesText, skippedLinesText } from './skipped-text.js';
+import { uncheckedByRun } from './unchecked-runs.js';
 
 /**
  * Prints the validation results and writes the requested report files.
@@ -132,20 +133,22 @@ export function reportsJson({ conclusion, executions, skippedFiles, shard }: Con
   });
 }
 
-/** Formats every divergence, followed by a table with one row per execution, and by what was not checked. */
+/** Formats the divergences, followed by a table with one row per execution, and by what was not checked. */
 export function reportText(reports: readonly TraceReport[], colours: Colours, perDirectory = false): string {
-  const divergences = reports.flatMap(
-    (report) => divergenceText(report, colours) ?? violationsText(report, colours),
-  );
+  const repeated = repeatedRuns(reports);
+  const divergences = reports
+    .filter((report) => !repeated.has(report))
+    .flatMap((report) => divergenceText(report, colours) ?? violationsText(report, colours));
   const printable = reports.map((report) => escapeInvisible(report));
   const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
   const table = [
     reportTable(printable, colours),
     ...reports.flatMap(recordLines),
-    ...(perDirectory ? uncheckedByRun(printable) : uncheckedLines(printable.flatMap(uncheckedOf))),
+    ...uncheckedByRun(reports, perDirectory),
   ].join('\n');
   return [
     ...divergences,
+    ...(repeated.size === 0 ? [] : [repeatedNote]),
     ...ranges,
     ...printable.flatMap(instanceTotals),
     table,
@@ -167,17 +170,6 @@ function batchTotals(reports: readonly TraceReport[]): readonly string[] {
   return [
     `${reports.length} runs: ${diverging.length} diverging${detail}, ${inconclusive.length} inconclusive`,
   ];
-}
-
-/** Lists what was not checked and, unless that applies to all runs, in which. */
-function uncheckedByRun(reports: readonly TraceReport[]): readonly string[] {
-  const lines = reports.map((report) => uncheckedLines(uncheckedOf(report)));
-  return [...new Set(lines.flat())].map((line) => {
-    const runs = reports
-      .filter((_, index) => lines[index]?.includes(line))
-      .map(({ files }) => dirname(files[0] ?? ''));
-    return runs.length === reports.length ? line : `${line} (in ${filesText({ files: runs })})`;
-  });
 }
 
 /** For a partitioned log, formats the totals, and why the listed instances are inconclusive. */
@@ -224,7 +216,7 @@ function reportTable(reports: readonly TraceReport[], colours: Colours): string 
     report.verdict === 'could not tell' ? '–' : thousands(report.matched),
     engineText(report),
     `${report.seconds.toFixed(1)} s`,
-    verdictText(report, colours),
+    [verdictText(report, colours), ...(reports.length > 1 ? brokenRuleText(report) : [])].join(', '),
   ]);
   return plainTable(headings, rows, colours);
 }

@@ -50,10 +50,14 @@ describe('recorded runs without options', () => {
     // The table shortens long paths.
     const row = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `.slice(0, 45)));
     const shown = verdict === 'could not tell' ? 'inconclusive' : verdict.replace(/ at line \d+$/, '');
-    expect(row).toMatch(new RegExp(` ${file.startsWith('observed-') ? 'window' : 'spec'} ${shown}$`));
+    const [cells = '', rule = ''] = row?.split(/, (?=\w+ at )/) ?? [];
+    expect(cells).toMatch(new RegExp(` ${file.startsWith('observed-') ? 'window' : 'spec'} ${shown}$`));
     const line = / at line (\d+)$/.exec(verdict)?.[1];
-    const headlines = run.stdout.split('\n').filter((text) => text.startsWith(`${recorded(file)}:`));
-    expect(headlines.map((text) => /^\S+:(\d+):/.exec(text)?.[1])).toEqual(line === undefined ? [] : [line]);
+    // A run that breaks a named rule may have only its row.
+    const places = [...run.stdout.split('\n'), rule.replace(/^\w+ at /, '')]
+      .filter((text) => text.startsWith(`${recorded(file)}:`))
+      .map((text) => /^\S+?:(\d+)/.exec(text)?.[1]);
+    expect([...new Set(places)]).toEqual(line === undefined ? [] : [line]);
   });
 });
 

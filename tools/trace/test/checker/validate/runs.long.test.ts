@@ -152,7 +152,9 @@ describe('--per-directory', () => {
       all: { ...promises, 'a.log': promise('a') },
       down: { ...promises, 'a.log': '' },
     });
-    expect(synod('validate runs --per-directory').stdout).toMatch(/^not checked: .* \(in runs.down\)$/m);
+    expect(synod('validate runs --per-directory').stdout).toMatch(
+      /^not checked: .* \(in 1 of 2 runs: runs.down\)$/m,
+    );
   });
 
   it('puts each run in exactly one shard', async () => {
