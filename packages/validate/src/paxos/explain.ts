@@ -94,29 +94,34 @@ function ignoredVote(line: Line, before: History, rivals: readonly Line[]): Retu
   ];
 }
 
-/** What a promise reports for a slot: the votes that its acceptor has not logged, or else all, the highest first. */
-export function doubtedVotes(line: Line, before: History, slotKey: number): readonly ReportedVote[] {
+/** The acceptor's highest vote in a slot, and what its promise reports instead: preferably a vote that it never logged. */
+export function falseClaim(
+  line: Line,
+  before: History,
+  slotKey: number,
+): { readonly reported: ReportedVote | undefined; readonly vote: Line | undefined } {
   const slot = before.run.slotOf(slotKey);
   const own = before.lines('Accept', slotKey).filter(({ node }) => node === line.node);
-  const reported = (line.report?.votes ?? []).filter((vote) => vote.slot === slot);
-  const unlogged = reported.filter(
+  const all = line.report?.votes.filter((vote) => vote.slot === slot) ?? [];
+  const unlogged = all.filter(
     (vote) => !own.some((other) => isSameBallot(other, vote) && other.value === vote.value),
   );
-  return (unlogged.length > 0 ? unlogged : reported).toSorted((a, b) => compareBallots(b.ballot, a.ballot));
+  return { reported: highest(unlogged) ?? highest(all), vote: highest(own) };
 }
 
 const falseReport: FindConflict = (line, before, slotKey) => {
-  const voteText = (vote: ReportedVote): string => `${valueText(vote)} in ballot ${vote.ballot.text}`;
-  const [reported] = doubtedVotes(line, before, slotKey);
-  const vote = highest(before.lines('Accept', slotKey).filter(({ node }) => node === line.node));
-  const where =
-    line.action === 'PromiseAll' && before.run.slotOf(slotKey)
-      ? `in slot ${before.run.slotOf(slotKey)} `
-      : '';
-  const claim = reported === undefined ? 'no vote' : `a vote for ${voteText(reported)}`;
-  const truth = vote === undefined ? 'it has logged none' : `its highest vote is for ${voteText(vote)}`;
-  return [`${where}it reports ${claim}, and ${truth}`, vote === undefined ? [] : [vote]];
+  const { reported, vote } = falseClaim(line, before, slotKey);
+  const slot = line.action === 'PromiseAll' ? before.run.slotOf(slotKey) : undefined;
+  const claim = `${slot === undefined ? '' : `in slot ${slot} `}it reports ${reported ? `a vote ${voteText(reported)}` : 'no vote'}`;
+  const truth = vote === undefined ? 'it has logged none' : `its highest is ${voteText(vote)}`;
+  const mayKnow = before.chosen(slotKey).some(({ value }) => value === (reported?.value ?? value));
+  const advice = `. If ${line.node} already knew that this slot is decided, log Decide then, not when the value is applied`;
+  return [`${claim}, although ${truth}${mayKnow ? advice : ''}`, vote === undefined ? [] : [vote]];
 };
+
+function voteText(vote: ReportedVote): string {
+  return `for ${valueText(vote)} in ballot ${vote.ballot.text}`;
+}
 
 const otherConfiguration: FindConflict = (line, before) => {
   const rival = before.configurations.of(line).at(Number(line.slot)) as Change;

@@ -10,6 +10,7 @@ import { cached, cacheSize } from './storage/cached.js';
 /** The distinct lines with one key, and the number of repeats. */
 type Index = ReadonlyMap<Action, { readonly lines: Line[]; repeats: number }>;
 type Voter = Pick<Line, 'node'>;
+type HasBallot = Pick<Line, 'ballot'>;
 
 /** An index of lines, from which reports quote. It has no part in accepting a line. */
 export class History {
@@ -150,7 +151,7 @@ export class History {
   }
 }
 
-export function isSameBallot(a: Pick<Line, 'ballot'>, b: Pick<Line, 'ballot'>): boolean {
+export function isSameBallot(a: HasBallot, b: HasBallot): boolean {
   return a.ballot.key === b.ballot.key;
 }
 
@@ -158,10 +159,10 @@ export function nodesOf(lines: readonly Voter[]): readonly string[] {
   return [...new Set(lines.map(({ node }) => node))];
 }
 
-export function isBelow(a: Line, b: Line): boolean {
+export function isBelow(a: HasBallot, b: HasBallot): boolean {
   return compareBallots(a.ballot, b.ballot) < 0;
 }
 
-export function highest(lines: readonly Line[]): Line | undefined {
+export function highest<Vote extends HasBallot>(lines: readonly Vote[]): Vote | undefined {
   return lines.toSorted((a, b) => compareBallots(b.ballot, a.ballot))[0];
 }

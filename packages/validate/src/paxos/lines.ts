@@ -94,14 +94,8 @@ export function lineReader({ firstBallot }: PaxosConstants): (event: TraceEvent)
     const parameters = parametersOf(event, action);
     const { node, group, slot, ballot, value, acceptors } = parameters;
     const report =
-      action === 'Promise' || action === 'PromiseAll'
-        ? readReport(
-            action,
-            parameters,
-            (json) => ballotOf(json, event),
-            (problem) => fail(event, problem),
-          )
-        : undefined;
+      reportParameters[action] &&
+      readReport(action, parameters, event.place, (json) => ballotOf(json, event));
     if (action === 'PromiseAll' ? report?.votes.length : action !== 'Request') {
       const hasSlot = slot !== undefined || action === 'PromiseAll';
       hasSlots ??= hasSlot;

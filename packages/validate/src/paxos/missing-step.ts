@@ -1,9 +1,8 @@
 // Decides whether a torn line could be the step that a rejected line needs. In doubt, it could.
 
-import { compareBallots } from '@synod/models/internal';
 import type { SkippedLines, Trace } from '@synod/trace-validation/internal';
-import { doubtedVotes } from './explain.js';
-import { type History, highest, isBelow, isSameBallot } from './history.js';
+import { falseClaim } from './explain.js';
+import { type History, isBelow, isSameBallot } from './history.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
 import { quorumRules } from './rules.js';
@@ -74,9 +73,8 @@ export function tornStep(trace: Trace, before: History, { line, rule, slotKey }:
 /** The acceptor may have logged the reported vote, its decision, or this promise before its highest vote. */
 function tornBeforeReport(find: FindTear, before: History, line: Line, slotKey: number): Tear {
   const own = { node: line.node, group: line.group, slot: before.run.slotOf(slotKey) };
-  const [reported] = doubtedVotes(line, before, slotKey);
-  const vote = highest(before.lines('Accept', slotKey).filter(({ node }) => node === line.node));
-  const mayBeVote = reported && (vote === undefined || compareBallots(reported.ballot, vote.ballot) >= 0);
+  const { reported, vote } = falseClaim(line, before, slotKey);
+  const mayBeVote = reported && (vote === undefined || !isBelow(reported, vote));
   const mayRepeat = vote !== undefined && !isBelow(vote, line);
   return (
     (mayBeVote ? find({ action: 'Accept', ...own, ...reported }) : undefined) ??

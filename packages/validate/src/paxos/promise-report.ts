@@ -1,7 +1,7 @@
 // Reads what a promise says that its reply reported.
 
-import { type Ballot, canonicalText, elementsOf, nameText } from '@synod/models/internal';
-import type { Json } from '@synod/tla';
+import { type Ballot, canonicalText, elementsOf, nameText, readBallot } from '@synod/models/internal';
+import { InputError, type Json, type Place } from '@synod/tla';
 
 export interface ReportedVote {
   /** Undefined for a single decree. */
@@ -38,36 +38,31 @@ export function covers({ from, to }: PromiseReport, slot: string | undefined): b
   return !(Number(slot) < from || Number(slot) > to);
 }
 
+/** The defaults suit a line that has been read before. @throws InputError for a report of the wrong form */
 export function readReport(
   action: string,
   { reported, slot, from, to }: Parameters,
-  ballotOf: (json: Json) => Ballot,
-  fail: (problem: string) => never,
+  place: Place = {},
+  ballotOf = (json: Json): Ballot => readBallot(json) as Ballot,
 ): PromiseReport | undefined {
-  if (reported === undefined)
-    return from === undefined && to === undefined
-      ? undefined
-      : fail('from and to need the parameter reported');
+  const fail = (problem: string): never => {
+    throw new InputError('parameters', `params: ${problem}.`, place);
+  };
+  if (reported === undefined && from === undefined && to === undefined) return undefined;
+  if (reported === undefined) return fail('from and to need the parameter reported');
   const isAll = action === 'PromiseAll';
-  const form = isAll
-    ? 'reported must be an array of {"slot": S, "ballot": B, "value": V}, which is empty for no votes'
-    : 'reported must be {"ballot": B, "value": V}, or null for no vote';
-  const names = isAll ? 'ballot,slot,value' : 'ballot,value';
-  const entries = isAll ? (elementsOf(reported, '#set') ?? fail(form)) : reported === null ? [] : [reported];
-  const votes = entries.map((entry) => {
-    if (
-      Object.keys(entry ?? {})
-        .toSorted()
-        .join() !== names
-    )
-      fail(form);
+  const names = isAll ? ['slot', 'ballot', 'value'] : ['ballot', 'value'];
+  const form = isAll ? 'an array of {"slot": S, "ballot": B, "value": V}' : '{"ballot": B, "value": V}';
+  const reject = (json: Json): never =>
+    fail(`reported must be ${form}, or null for no vote, but has ${canonicalText(json).slice(0, 120)}`);
+  const entries = isAll ? elementsOf(reported, '#set') : [reported];
+  const votes = (reported === null ? [] : (entries ?? reject(reported))).map((entry) => {
+    const keys = Object.keys(entry ?? {});
+    if (keys.length !== names.length || !names.every((name) => keys.includes(name))) reject(entry);
     const { slot: own = slot, ballot, value } = entry as { slot?: Json; ballot: Json; value: Json };
-    if (own === null || ballot === null) fail(form);
-    return {
-      slot: own === undefined ? own : nameText(own),
-      ballot: ballotOf(ballot),
-      value: canonicalText(value),
-    };
+    if (own === null || ballot === null) reject(entry);
+    const name = own === undefined ? own : nameText(own);
+    return { slot: name, ballot: ballotOf(ballot), value: canonicalText(value) };
   });
   const bound = (json: Json | undefined, otherwise: number): number => {
     if (json === undefined) return otherwise;

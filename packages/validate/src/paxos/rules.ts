@@ -112,7 +112,7 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
   ReportsHighestVote: {
     requirement: "a promise reports the acceptor's highest vote (Paxos Made Simple, section 2.2)",
     loggingHint:
-      'the reply covers only some slots (log "from" or "to"); a slot that the node has decided lacks its Decide line; "no vote" is not logged as null; Accept is missing, or is logged before it is durable; the value is logged in another form than in Accept',
+      'a PromiseAll covers only some slots (log "from" or "to"); a placeholder for no vote, such as ballot 0, is logged as a vote; Accept is missing, or is logged before it is durable; the value is logged in another form than in Accept',
     dependsOn: 'own lines',
     isWaivable: false,
   },

@@ -49,7 +49,7 @@ export function uncheckedProperties(
     );
   if (unreported !== undefined) {
     const [promise, decision] = unreported;
-    const reason = `${sentence(decision)} (${placeText(decision)}), and then does not report its highest vote (${placeText(promise)}). That is safe only if the proposer learns the decision`;
+    const reason = `${sentence(decision)} (${placeText(decision)}), and then reports nothing or that value in place of its own vote (${placeText(promise)}). That is safe if the proposer learns the decision`;
     list('the reports for decided slots', 'not-recorded', reason);
   }
   const late = lateStart(history);
@@ -101,6 +101,10 @@ function stepBelowVote({ taken, stepOf }: Merge, history: History): string | und
   const { run } = history;
   /** For each acceptor of each group, the line of its highest vote in any slot, counting from 1. */
   const highestVotes = run.createArray();
+  const isReported = run.reports.logged > 0 && run.reports.missing === 0;
+  const remark = isReported
+    ? 'Its reports were checked'
+    : 'That is safe only if it still reports the higher vote';
   for (const line of taken()) {
     if (!isAcceptorLine(line)) continue;
     const { action, node, groupId, key, index } = line;
@@ -116,7 +120,7 @@ function stepBelowVote({ taken, stepOf }: Merge, history: History): string | und
       .filter((own) => own.node === node && stepOf(own.index) < stepOf(index));
     const vote = action === 'PromiseAll' ? top : highest(earlier);
     if (!isRepeat && vote !== undefined && isBelow(line, vote))
-      return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). That is safe only if it still reports the higher vote`;
+      return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). ${remark}`;
   }
   return undefined;
 }

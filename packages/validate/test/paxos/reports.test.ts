@@ -65,9 +65,15 @@ describe('a report of one slot', () => {
   it('cites the vote that was lost', async () => {
     const report = await check(run(twoVotes, promise('a', 3, vote(1, 'x'))));
     expect(messageOf(report)).toBe(
-      'a promises ballot 3, but it reports a vote for "x" in ballot 1, and its highest vote is for "y" in ballot 2',
+      'a promises ballot 3, but it reports a vote for "x" in ballot 1, although its highest is for "y" in ballot 2',
     );
     expect(report.divergence?.rule?.evidence).toMatchObject([{ line: 9 }]);
+  });
+
+  it('suggests a late Decide only where that could be the cause', async () => {
+    const advice = 'log Decide then';
+    expect(messageOf(await check(run(chosen, promise('a', 2, null))))).toContain(advice);
+    expect(messageOf(await check(run(chosen, promise('a', 2, vote(1, 'z')))))).not.toContain(advice);
   });
 
   it('compares ballots and values as in other lines', async () => {
@@ -98,7 +104,9 @@ describe('a report of all slots', () => {
     ['conforms', threeSlots, votes(1, 2), { to: 2 }],
     ['conforms', threeSlots, [], { from: 4 }],
     ['conforms', decided, votes(1, 3), {}],
+    ['conforms', threeSlots, null, { from: 4 }],
     [rule, threeSlots, [], {}],
+    [rule, threeSlots, null, {}],
     [rule, threeSlots, votes(1, 3), {}],
     [rule, threeSlots, votes(3), { from: 2 }],
     [rule, threeSlots, [], { from: 3 }],
@@ -124,7 +132,7 @@ describe('a report of all slots', () => {
     const before = 'PromiseAll a 1; PromiseAll b 1; Propose p k 1 x; Accept a k 1 x';
     expect(outcomeOf(await check(run(before, promiseAll('a', 2, votes('k')))))).toBe('conforms');
     expect(messageOf(await check(run(before, promiseAll('a', 2, []))))).toBe(
-      'a promises ballot 2 for all slots, but in slot k it reports no vote, and its highest vote is for "x" in ballot 1',
+      'a promises ballot 2 for all slots, but in slot k it reports no vote, although its highest is for "x" in ballot 1',
     );
   });
 
@@ -212,8 +220,8 @@ it.each([
   [promise('a', 2, vote('1', 'x')), 'ballot must be'],
   [promise('a', 2, vote([1, 'p'], 'x')), 'form'],
   [promise('a', 2, null, { from: 1 }), 'by name, reported;'],
-  [promiseAll('a', 2, null), 'empty for no votes'],
-  [promiseAll('a', 2, [vote(1, 'x')]), 'empty for no votes'],
+  [promiseAll('a', 2, vote(1, 'x', 1)), 'must be an array'],
+  [promiseAll('a', 2, [vote(1, 'x')]), 'but has {"ballot":1,"value":"x"}'],
   [promiseAll('a', 2, undefined, { from: 1 }), 'need the parameter reported'],
   [promiseAll('a', 2, [], { to: 1.5 }), 'must be integer slots'],
   [promiseAll('a', 2, votes('k'), { from: 1 }), 'every slot must be an integer'],

@@ -1,5 +1,4 @@
-import assert from 'node:assert';
-import { type Ballot, readBallot } from '@synod/models/internal';
+import type { Ballot } from '@synod/models/internal';
 import type { Json } from '@synod/tla';
 import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
 import { type Action, type Line, type LineFields, type Logged, signatures } from '../lines.js';
@@ -187,10 +186,9 @@ class StoredLine implements Line {
     return this.#store.texts.textOf(this.valueId);
   }
 
-  /** It was validated when the line was read, and parameters with a report are stored verbatim. */
+  /** Parameters with a report are stored verbatim. */
   get report(): PromiseReport | undefined {
-    const ballotOf = (json: Json): Ballot => readBallot(json) as Ballot;
-    return readReport(this.action, this.logged.params as Parameters, ballotOf, assert.fail);
+    return readReport(this.action, this.logged.params as Parameters);
   }
 
   get logged(): Logged {

@@ -68,22 +68,7 @@ export function runEncoder(
     `Waived |-> ${setText([...constants.waived, ...skipped, ...unrequested].map((rule) => `"${rule}"`))}`,
     `hasReports |-> ${lines.some(({ report }) => report) ? 'TRUE' : 'FALSE'}`,
   ];
-  const reports = lines.map(({ action, slot = '0', report }) => {
-    if (report === undefined) return '';
-    const covered =
-      action === 'Promise' ? [slot] : [...slots.keys()].filter((other) => covers(report, other));
-    const [from = 1, to = 0] = [covered[0], covered.at(-1)].map((end) =>
-      end === undefined ? end : slots.get(end),
-    );
-    const votes = report.votes.map((vote) =>
-      tupleText([
-        slots.get(vote.slot ?? '0'),
-        ballots.get(vote.ballot.key),
-        values.intern(vote.value),
-      ] as number[]),
-    );
-    return `, <<${from}..${to}, ${setText(votes)}>>`;
-  });
+  const reports = lines.map((line) => reportText(line, slots, ballots, values));
   const calls = lines.map((line) => {
     const params = {
       node: nodes.intern(line.node),
@@ -103,7 +88,27 @@ export function runEncoder(
   return (lanes) => `[${fields.join(', ')}, lanes |-> ${tupleText(lanes.map(laneText))}]`;
 }
 
-function ranks(sorted: readonly string[]): ReadonlyMap<string, number> {
+/** The fourth element of a line, with its comma. */
+function reportText(
+  { action, slot = '0', report }: LineFields,
+  slots: Ranks,
+  ballots: Ranks,
+  values: StringTable,
+): string {
+  if (report === undefined) return '';
+  const covered = [...slots].filter(([other]) =>
+    action === 'Promise' ? other === slot : covers(report, other),
+  );
+  const votes = report.votes.map(
+    (vote) =>
+      `<<${slots.get(vote.slot ?? '0')}, ${ballots.get(vote.ballot.key)}, ${values.intern(vote.value)}>>`,
+  );
+  return `, <<${covered[0]?.[1] ?? 1}..${covered.at(-1)?.[1] ?? 0}, ${setText(votes)}>>`;
+}
+
+type Ranks = ReadonlyMap<string, number>;
+
+function ranks(sorted: readonly string[]): Ranks {
   return new Map(Array.from(new Set(sorted), (text, index) => [text, index + 1]));
 }
 
