@@ -181,6 +181,33 @@ describe('explaining a formula', () => {
       '5: (a # 2) {a = 2}',
     ]);
   });
+
+  it.each([
+    '\\A d \\in c..3 : d = 0',
+    '\\A e \\in {1} : \\A d \\in c..3 : d = 0',
+    '~ \\E d \\in c..3 : d # 0',
+    'c > 0 => c > 0 /\\ \\A d \\in c..3 : d = 0',
+  ])('then prefers the witness with the fewest counterexamples: %s', async (body) => {
+    const spec = await moduleOf(`D == \\E c \\in 1..3 : ${body}`);
+    expect(spec.explainValue('D', state).conjuncts).toMatchObject([{ bindings: { c: 3, d: 3 } }]);
+  });
+
+  it('ignores an error beyond the first counterexample', async () => {
+    const spec = await moduleOf('D == \\E c \\in 1..2 : \\A d \\in c..9 : y[d] = 0');
+    expect(spec.explainValue('D', state).conjuncts).toMatchObject([{ bindings: { c: 1, d: 1 } }]);
+  });
+
+  it('blames the vote that a leader ignored, and not the one that it adopted', async () => {
+    const spec = evaluator(await loadSpec('Voting'), 'Voting', {
+      Acceptor: set([1, 2]),
+      Quorum: set([set([1, 2])]),
+      Value: set(['tea', 'milk']),
+      Ballot: set([0, 1, 2]),
+    });
+    const votes = [set([[1, 'milk']]), set([[0, 'tea']])];
+    const { conjuncts } = spec.explainGuards('VoteFor', [1, 2, 'tea'], { votes, maxBal: [2, 2] });
+    expect(lines(conjuncts).at(-1)).toContain('~ VotedFor(a, b, v) {a = 1, b = 1, v = "milk"}');
+  });
 });
 
 describe('instances, operator arguments, ENABLED and recursion', () => {

@@ -63,6 +63,8 @@ export interface EventExplanation extends GuardExplanation {
 export interface Verdict extends GuardExplanation {
   /** The number of conjuncts before the first false one. */
   readonly reached: number;
+  /** How many counterexamples its quantifiers have besides those that are reported. */
+  readonly unreported?: number;
 }
 
 interface ExplainContext {
@@ -71,6 +73,9 @@ interface ExplainContext {
   readonly guardsOnly: boolean;
   /** The subformulas that read the next state. If given, the closest alternative is one that has the step's effect. */
   readonly effects?: ReadonlySet<Span> | undefined;
+  /** Inside an `\E`, how many more elements may be evaluated to count counterexamples. */
+  readonly budget?: { elements: number };
+  readonly isNegated?: boolean;
 }
 
 /**
@@ -205,9 +210,11 @@ export function explainConjunction(
         verdicts.push(verdict(false, conjunctOf(part, context, 'undefined')));
     }
   }
+  const deciding = verdicts.filter((result) => result.holds === holds);
   return {
     holds,
-    conjuncts: verdicts.flatMap((result) => (result.holds === holds ? result.conjuncts : [])),
+    conjuncts: deciding.flatMap((result) => result.conjuncts),
+    unreported: deciding.reduce((sum, { unreported = 0 }) => sum + unreported, 0),
     satisfied: verdicts.reduce((sum, { satisfied }) => sum + satisfied, 0),
     reached,
   };
@@ -230,10 +237,14 @@ export function explainDisjunction(
   return { ...closest, conjuncts: verdicts.flatMap((result) => result.conjuncts) };
 }
 
-/** The verdict that is closer to TRUE: it has fewer false effects, or else more true conjuncts, or else fails later. */
+/**
+ * The verdict that is closer to TRUE: it has fewer false effects, or else more true conjuncts, or else fails later, or
+ * else has fewer counterexamples.
+ */
 function closerVerdict(a: Verdict, b: Verdict, context: ExplainContext): Verdict {
   const byEffects = falseEffects(a, context) - falseEffects(b, context);
-  return (byEffects || b.satisfied - a.satisfied || b.reached - a.reached) > 0 ? b : a;
+  const byCounterexamples = (a.unreported ?? 0) - (b.unreported ?? 0);
+  return (byEffects || b.satisfied - a.satisfied || b.reached - a.reached || byCounterexamples) > 0 ? b : a;
 }
 
 const falseEffects = ({ conjuncts }: Verdict, { effects }: ExplainContext): number =>
@@ -258,13 +269,23 @@ export function explainQuantifier(
   const isForAll = formula.op === 'forall';
   let best: Verdict | undefined;
   let elementCount = 0;
-  for (const elements of product(sets.with(0, suspects).map(inPrintOrder))) {
+  const inner = isForAll ? context : { budget: { elements: maxWitnesses }, ...context };
+  // A generator, so the count continues where the loop stops.
+  const remaining = product(sets.with(0, suspects).map(inPrintOrder));
+  const withCount = (result: Verdict): Verdict => {
+    // Under a negation, the witnesses of `\E` are the counterexamples.
+    if (isForAll === (context.isNegated === true)) return result;
+    const others = countMatches(remaining, (elements) => holds(...elements) !== isForAll, context);
+    return { ...result, unreported: (result.unreported ?? 0) + others };
+  };
+  for (const elements of remaining) {
     elementCount += 1;
     if ((isForAll || elementCount > maxWitnesses) && holds(...elements) === isForAll) continue;
-    const result = explainerFor(...elements)(context);
+    const result = explainerFor(...elements)(inner);
     // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
-    if (isForAll) return { ...withUnseenEffect(result, formula, context), satisfied: 0, reached: 0 };
-    if (result.holds) return result;
+    if (isForAll)
+      return { ...withCount(withUnseenEffect(result, formula, context)), satisfied: 0, reached: 0 };
+    if (result.holds) return withCount(result);
     best = best === undefined ? result : closerVerdict(best, result, context);
   }
   return (
@@ -278,6 +299,23 @@ export function explainQuantifier(
       ),
     )
   );
+}
+
+/** Infinite if the count is unknown, so that it does not rank a witness above one that was counted in full. */
+function countMatches<T>(items: Iterable<T>, test: (item: T) => boolean, { budget }: ExplainContext): number {
+  if (budget === undefined) return 0;
+  let count = 0;
+  try {
+    for (const item of items) {
+      if (--budget.elements < 0) return Number.POSITIVE_INFINITY;
+      if (test(item)) count += 1;
+    }
+  } catch (error) {
+    // The search stops at the first counterexample, so it never met this error.
+    if (error instanceof EvaluationError) return Number.POSITIVE_INFINITY;
+    throw error;
+  }
+  return count;
 }
 
 /** Keeps an action of which only a false guard was examined from counting as one that has the step's effect. */
@@ -369,9 +407,10 @@ export function explainCall(
 export function explainNegation(context: ExplainContext, formula: Formula, operand: Explainer): Verdict {
   // A condition on the next state counts as true, which the negation would turn into false. So `guardsOnly` is not
   // passed down.
-  const inner = explain(operand, { ...context, guardsOnly: false });
+  const inner = explain(operand, { ...context, guardsOnly: false, isNegated: context.isNegated !== true });
   const bindings = inner.holds ? (inner.conjuncts[0]?.bindings ?? context.bindings) : context.bindings;
-  return verdict(!inner.holds, conjunctOf(formula, { ...context, bindings }));
+  const { unreported = 0 } = inner;
+  return { ...verdict(!inner.holds, conjunctOf(formula, { ...context, bindings })), unreported };
 }
 
 /** Explains a false ENABLED by the false guards of its action. @public */
