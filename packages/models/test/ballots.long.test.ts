@@ -143,6 +143,11 @@ describe('a Multi-Paxos trace', () => {
     },
   );
 
+  it('is inconclusive if a ballot is text', async () => {
+    const { verdict, reason } = await report(traceOf(multiPaxos(1), [step('Phase1a', '3.n1')]));
+    expect([verdict, reason]).toEqual(['could not tell', expect.stringContaining('is not an integer')]);
+  });
+
   it.each<[string, object[], object]>([
     ['names its ballots', wrongVote, { verdict: 'diverges', matched: 4 }],
     ['may need others', [{ action: 'Phase1a' }, ...wrongVote], { matched: 5 }],

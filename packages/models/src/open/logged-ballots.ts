@@ -35,8 +35,8 @@ export function loggedBallots({ trace, ballots }: ScalarRun, specification: Spec
   };
 }
 
-/** If a rejected event has a tuple or a record as its ballot, says that it could not be compared, and what to do. */
-export function compoundBallotReason(
+/** If a rejected event has a ballot that is no integer, says that it could not be compared, and what to do. */
+export function ballotFormReason(
   event: TraceEvent | undefined,
   specification: Specification,
 ): string | undefined {
@@ -47,7 +47,7 @@ export function compoundBallotReason(
   const ballot = [
     parameterOf(event, 'Ballot', specification)?.json,
     ...observed.map(([, json]) => json),
-  ].find((json) => typeof json === 'object' && integerOf(json) === undefined);
+  ].find((json) => json !== undefined && integerOf(json) === undefined);
   if (ballot === undefined) return undefined;
   const message = `the ballot ${JSON.stringify(ballot)} is not an integer, which ${specification.name} requires. Convert ballots to integers in the same order, such as 10 * round + the proposer's number, or use "spec": "ObservedPaxos", which takes tuples as they are.`;
   return formatError(new InputError('trace-value', message, event.place));

@@ -37,8 +37,10 @@ export function scalarRun(given: Trace, module: string): ScalarRun {
   const terms = [...loggedTerms(given)];
   mapConstants(given, (term) => terms.push(term));
   const acceptorOf = acceptorReader(given);
-  const isPlain = ({ json, range }: Term): boolean =>
-    range === 'Acceptor' ? acceptorOf(json) === json : isScalar(json) || (range === 'Ballot' && isLong(json));
+  const isPlain = ({ json, range }: Term): boolean => {
+    if (range === 'Acceptor') return acceptorOf(json) === json;
+    return range === 'Ballot' ? Number.isSafeInteger(json) || isLong(json) : isScalar(json);
+  };
   if (terms.every(isPlain)) return same;
   refuseNullAsNone(terms, given);
   const { numbers, ...range } = numberBallots(given);

@@ -15,7 +15,7 @@ import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
 import { guardExplainerFactory } from './explain-bundled.js';
-import { compoundBallotReason, loggedBallots } from './logged-ballots.js';
+import { ballotFormReason, loggedBallots } from './logged-ballots.js';
 import { ballotValue, type RankedSpace, rankedSpace } from './ranked-space.js';
 import { membersOf, type RunConstants, runConstants } from './run-constants.js';
 import { type ScalarRun, scalarRun, singleDecree } from './scalar-run.js';
@@ -76,7 +76,7 @@ export async function typeScriptTarget(
       validate,
     });
     if (singleDecree.has(module)) return result;
-    const reason = compoundBallotReason(result.validation.outcome.first, specification);
+    const reason = ballotFormReason(result.validation.outcome.first, specification);
     return reason === undefined ? result : { ...result, reason, code: 'trace-value' };
   };
   return {

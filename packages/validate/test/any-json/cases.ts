@@ -98,6 +98,17 @@ export function testEngine(engine: 'model' | 'graph' | 'tlc'): void {
     expect(await outcomes(runs)).toEqual(reasons.map((reason) => expect.stringMatching(reason)));
   });
 
+  it('refuses text as a ballot, wherever it is', async () => {
+    const runs = [
+      [header, step('Phase1a', '3.n1')],
+      [header, step('Phase1a', '3')],
+      [header, observe({ maxVBal: { x: 'None' } })],
+      [header, observe({ msgs: { '#contains': [{ type: '1a', bal: '3' }] } })],
+      [{ ...header, spec: 'Voting' }, step('IncreaseMaxBal', 'x', '3.n1')],
+    ];
+    expect(await outcomes(runs)).toEqual(runs.map(() => expect.stringMatching(/:2: ballot .*an array/)));
+  });
+
   it('supposes an unlogged ballot only where one fits', async () => {
     const raise = (b?: unknown) => ({ action: 'IncreaseMaxBal', params: { a: 'x', b } });
     const run = (last: unknown) => [{ ...header, spec: 'Voting' }, raise([1, 1]), raise(), raise(last)];
