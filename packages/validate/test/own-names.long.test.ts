@@ -23,6 +23,35 @@ describe.skipIf(!hasTlc)("TLC, with a run's own constants", { timeout: 300_000 }
     expect(await verdictsOf(runs, { engine: 'tlc' })).toEqual(expected);
   });
 
+  it('validates runs that differ only in their ports in one JVM', async () => {
+    const runs = [40_009, 9999, 50_000].map((port) => {
+      const [a, b, c] = [0, 1, 2].map((i) => `localhost:${port + i}`);
+      const Quorum = [
+        [a, b],
+        [a, c],
+      ];
+      return [{ constants: { Acceptor: [a, b, c], Quorum } }, ...round(1, 'tea', [a, c])];
+    });
+    const reports = await reportsOf(runs, { engine: 'tlc' });
+    expect(reports.map(({ verdict }) => verdict)).toEqual(Array(3).fill('conforms'));
+    // The runs of a batch get equal shares of its duration.
+    expect(new Set(reports.map(({ seconds }) => seconds)).size).toBe(1);
+  });
+
+  it("keeps a run's quorums, and reports its own acceptors", async () => {
+    const constants = {
+      Acceptor: ['東京', 'a1', 7],
+      Quorum: [
+        ['東京', 'a1'],
+        ['東京', 7],
+      ],
+    };
+    const [report] = await reportsOf([[{ constants }, ...round(1, 'tea', ['a1', 7])]], { engine: 'tlc' });
+    expect(report?.divergence?.first.line).toBe(5);
+    expect(JSON.stringify(report)).toContain('東京');
+    expect(JSON.stringify(report)).not.toMatch(/\ba[23]\b/);
+  });
+
   it('passes no value or ballot that only the renaming has', async () => {
     const constants = { Acceptor: ['x'], Value: ['tea'], Ballot: [0, 1] };
     const runs = [round(1, 'tea', ['x']), round(1, 'v1', ['x']), round(2, 'tea', ['x'])];

@@ -1,11 +1,17 @@
 // Renames the states and events of Consensus, Voting and Paxos. An integer may be a ballot, an acceptor or a value, so
 // only its position tells which.
-import { type ExtendedSpace, matchesQuery, memoize, type Pattern } from '@synod/conformance/internal';
+import {
+  type ExtendedSpace,
+  entriesOf,
+  matchesQuery,
+  memoize,
+  type Pattern,
+} from '@synod/conformance/internal';
 import { type Label, labelKey } from '@synod/spec';
 import { isTuple, type Json, key, mapping, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { components } from './terms.js';
+import { components, functions } from './terms.js';
 
-/** @param field the variable, parameter or field that holds the scalar */
+/** @param field the variable, parameter or field that holds the scalar, or `index` in an array of acceptors' states */
 export type Rename = (scalar: TlaValue, field: string) => TlaValue;
 
 /** What a function holds at an argument. The elements of a set have the field of the set. */
@@ -20,8 +26,11 @@ export function renameValue(value: TlaValue, field: string, rename: Rename): Tla
   if (value instanceof TlaSet) return set(value.elements.map((part) => renameValue(part, field, rename)));
   const at = (argument: TlaValue, part: TlaValue): TlaValue =>
     renameValue(part, fieldAt(field, argument), rename);
-  if (value instanceof TlaFunction)
-    return mapping(value.domain.map((x, i) => [rename(x, ''), at(x, value.values[i] as TlaValue)]));
+  if (value instanceof TlaFunction || functions.has(field)) {
+    const { domain, values } = entriesOf(value);
+    const argumentField = isTuple(value) ? 'index' : 'a';
+    return mapping(domain.map((x, i) => [rename(x, argumentField), at(x, values[i] as TlaValue)]));
+  }
   if (isTuple(value)) return value.map((part, i) => at(i + 1, part));
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, at(name, part)]));
 }
@@ -76,12 +85,14 @@ export function renamePattern(
   if (pattern.type === 'contains')
     return { ...pattern, elements: pattern.elements.map((part) => inner(part)) };
   if (pattern.type === 'whole') {
-    const value = renameValue(pattern.value, field, rename);
+    // Unlike a plain array, a #tup always starts at 1.
+    const inTuples: Rename = (scalar, at) => rename(scalar, at === 'index' ? 'a' : at);
+    const value = renameValue(pattern.value, field, pattern.hasArrays === true ? rename : inTuples);
     return { ...pattern, value, key: key(value) };
   }
-  const entries = pattern.entries.map((entry) => ({
-    ...entry,
-    pattern: inner(entry.pattern, fieldAt(field, entry.argument)),
-  }));
+  const entries = pattern.entries.map((entry) => {
+    const argument = functions.has(field) ? rename(entry.argument, 'a') : entry.argument;
+    return { argument, key: key(argument), pattern: inner(entry.pattern, fieldAt(field, entry.argument)) };
+  });
   return { ...pattern, entries };
 }

@@ -91,7 +91,7 @@ function minimalQuorums(constants: Constants): readonly TlaSet[] {
   return quorums.filter((q) => !quorums.some((p) => p.size < q.size && p.elements.every((a) => q.has(a))));
 }
 
-function byWeight(constants: Constants): readonly TlaValue[] {
+export function byWeight(constants: Constants): readonly TlaValue[] {
   const quorums = minimalQuorums(constants);
   const weight = (acceptor: TlaValue): number => quorums.filter((quorum) => quorum.has(acceptor)).length;
   return membersOf(constants, 'Acceptor').toSorted((a, b) => weight(b) - weight(a));

@@ -26,7 +26,9 @@ const ranges = new Map<string, Term['range']>([
 ]);
 
 /** What the functions on acceptors hold. */
-const functions = new Map(Object.entries({ maxBal: 'mbal', maxVBal: 'mbal', maxVal: 'mval', votes: 'cast' }));
+export const functions: ReadonlyMap<string, string> = new Map(
+  Object.entries({ maxBal: 'mbal', maxVBal: 'mbal', maxVal: 'mval', votes: 'cast' }),
+);
 
 /** What the sets hold. */
 const sets = new Map([

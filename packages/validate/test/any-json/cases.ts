@@ -109,6 +109,30 @@ export function testEngine(engine: 'model' | 'graph' | 'tlc'): void {
     expect(await outcomes(runs)).toEqual(runs.map(() => expect.stringMatching(/:2: ballot .*an array/)));
   });
 
+  it('reads the state of acceptors under any names', async () => {
+    const forms: [unknown[], (first: number) => unknown][] = [
+      [['東京', '大阪', 'a1'], (first) => ({ 東京: first, a1: -1 })],
+      [['a3', 'a2', 'a1'], (first) => ({ '#exact': { a3: first, a2: 7, a1: -1 } })],
+      [['bal', 5, ['host', 1]], (first) => ({ bal: first, 5: 7, '["host",1]': -1 })],
+      [[2 ** 40, 5, 'x'], (first) => ({ '#map': [[2 ** 40, first]] })],
+      [[1, 2, 3], (first) => [first, 7, -1]],
+      [[0, 1, 2], (first) => [first, 7, -1]],
+      [[0, 1, 2], (first) => (first === 7 ? { 0: 7 } : { '#tup': [7, 7, -1] })],
+    ];
+    const runs = forms.flatMap(([names, maxBal]) =>
+      [7, -1].map((first) => [
+        { constants: { Acceptor: names }, init: { maxBal: { '#map': [[names[0], -1]] } } },
+        ...round(7, 'tea', names.slice(0, 2)),
+        observe({ msgs: { '#contains': [{ type: '2b', acc: names[0] }] } }),
+        { step: false, derived: { votes: { '#map': [[names[0], { '#set': [[7, 'tea']] }]] } } },
+        observe({ maxBal: maxBal(first) }),
+      ]),
+    );
+    expect(await outcomes(runs)).toEqual(forms.flatMap(() => ['conforms', 10]));
+    const stranger = [header, observe({ maxBal: { a1: -1 } })];
+    expect(await outcomes([stranger])).toEqual([expect.stringContaining('has the key a1')]);
+  });
+
   it('supposes an unlogged ballot only where one fits', async () => {
     const raise = (b?: unknown) => ({ action: 'IncreaseMaxBal', params: { a: 'x', b } });
     const run = (last: unknown) => [{ ...header, spec: 'Voting' }, raise([1, 1]), raise(), raise(last)];
