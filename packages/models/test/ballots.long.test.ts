@@ -249,3 +249,101 @@ describe('ranking the ballots', () => {
     },
   );
 });
+
+describe('hidden prepares', () => {
+  const promises = (names: readonly string[]): object[] => names.map((a) => step('Phase1b', a));
+
+  it('cost no more states if the ballots are far apart', async () => {
+    const target = await typeScriptTarget(project, 'Paxos', undefined, undefined);
+    const outcome = (ballots: readonly number[]): object => {
+      const events = ballots.flatMap((b, i) => [
+        ...promises(Acceptor),
+        step('Phase2a', b, i < 3 ? 'x' : 'y'),
+        step('Phase2b', 'a1'),
+        step('Phase2b', 'a2'),
+      ]);
+      const trace = traceOf({ spec: 'Paxos', hidden: ['Phase1a'] }, events);
+      const { validation, reason } = target.judge(trace, { maxFrontier: 2000 });
+      return { matched: validation.outcome.matched, reason };
+    };
+    for (const ballots of [
+      [0, 1, 2, 3],
+      [2, 5, 9, 14],
+      [11, 22, 33, 44],
+    ])
+      expect(outcome(ballots)).toEqual({ matched: 21 });
+  });
+
+  it('are not sent early if the trace can see them', async () => {
+    const state = { msgs: { '#set': [{ type: '1a', bal: 7 }] } };
+    const events = [{ ...step('Phase1a', 7), state }, step('Phase1a', 5)];
+    expect((await report(traceOf({ spec: 'Paxos', hidden: ['Phase1a'] }, events))).verdict).toBe('conforms');
+  });
+
+  const common = {
+    Acceptor: set(['a1', 'a2']),
+    Quorum: set([set(['a1'])]),
+    Ballot: interval(0, 4),
+    None: 'None',
+  };
+  const values = set(['x', 'y']);
+
+  /** Promises mostly omit their ballots, and proposals mostly name them. Some runs have a log for each process. */
+  function randomTrace(system: TransitionSystem, constants: object, random: () => number): Trace {
+    const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T;
+    const hidden = ['Phase1a', ...pick([[], [], [], ['Phase1b'], ['Phase2a']])];
+    const events: object[] = [];
+    let [state] = system.init();
+    while (events.length < 7) {
+      const enabled = [...system.next(state)];
+      const chosen = pick([...new Set(enabled.map(({ action }) => action))]);
+      const { action, parameters, state: next } = pick(enabled.filter((other) => other.action === chosen));
+      state = next;
+      if (hidden.includes(action) && random() < 0.9) continue;
+      const formals = system.actions.find(({ name }) => name === action)?.formals ?? [];
+      const isNamed = random() < (action === 'Phase1b' ? 0.1 : 0.95);
+      const params = formals.map(({ name }, i) => [name, toJson(parameters[i] as TlaValue)] as const);
+      const maxBal = toJson(system.decode(state)[0] as TlaValue) as { readonly [a: string]: number };
+      const a = parameters[0] as string;
+      const showsBallot = a in maxBal && random() < (action === 'Phase2b' ? 0.7 : 0.1);
+      const logged = Object.fromEntries(params.filter(([name]) => name !== 'b' || isNamed));
+      const event = { action, params: logged, state: showsBallot ? { maxBal: { [a]: maxBal[a] } } : {} };
+      events.push(random() < 0.02 ? { state: { maxBal } } : event);
+    }
+    const [moved] = events.splice(pick([...events.keys()]), pick([0, 1]));
+    events.splice(pick([...events.keys()]), 0, moved ?? pick(events));
+    const header = { spec: system.name, hidden, constants };
+    if (random() < 0.7) return traceOf(header, events);
+    const counts = [0, 0];
+    const concurrent = events.map((event) => {
+      const i = pick([0, 1]);
+      const seq = (counts[i] as number)++;
+      return { ...event, process: `p${i}`, seq, clock: { [`p${i}`]: seq + 1 } };
+    });
+    return traceOf({ ...header, order: 'clock' }, concurrent);
+  }
+
+  it.each<[string, Constants]>([
+    ['Paxos', { ...common, Value: values }],
+    ['MultiPaxos', { ...common, Command: values, Slot: set([1, 2]) }],
+  ])('match the same prefixes as a plain search of %s', { timeout: 200_000 }, async (spec, constants) => {
+    const system = instantiate(transcriptionOf(spec).specification, constants);
+    const target = await typeScriptTarget(project, spec, undefined, undefined);
+    const json = Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, toJson(value)]));
+    const cuts = ({ outcome }: ReturnType<typeof validateTrace>): string[] =>
+      outcome.maximal.map(({ cut }) => cut.join()).toSorted();
+    const random = randomNumbers(1);
+    const verdicts = new Set<boolean>();
+    for (let round = 0; round < 30; round++) {
+      const trace = randomTrace(system, json, random);
+      try {
+        const plain = validateTrace(trace, modelSpace(system), { maxFrontier: 1000 });
+        expect(cuts(target.judge(trace, {}).validation), `run ${round}`).toEqual(cuts(plain));
+        verdicts.add(plain.outcome.conforms);
+      } catch (error) {
+        if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+      }
+    }
+    expect(verdicts.size).toBe(2);
+  });
+});

@@ -151,7 +151,10 @@ async function chooseFitted(
   const fitted = fitToTlc(trace, fitting);
   return {
     engine,
-    model: bundledTlcModel(project, entry, fitted.constants),
+    model: {
+      ...bundledTlcModel(project, entry, fitted.constants),
+      actionConstraint: fitted.actionConstraint,
+    },
     target: fitting.unbounded,
     fitted,
   };

@@ -97,8 +97,8 @@ function schedule(jobs: readonly Job[]): readonly (readonly Job[])[] {
     traces.some(({ header }) => header.order !== 'total' || header.hidden.length > 0);
   const groups = new Map<string, Job[]>();
   for (const job of jobs) {
-    const { dir, module, cfg, constants = [] } = job.model;
-    const name = JSON.stringify([needsSearch(job), dir, module, cfg, ...constants]);
+    const { dir, module, cfg, actionConstraint, constants = [] } = job.model;
+    const name = JSON.stringify([needsSearch(job), dir, module, cfg, actionConstraint, ...constants]);
     getOrCreate(groups, name, () => []).push(job);
   }
   const byCost = (a: Job, b: Job): number =>

@@ -52,6 +52,20 @@ describe.skipIf(!hasTlc)("TLC, with a run's own constants", { timeout: 300_000 }
     expect(JSON.stringify(report)).not.toMatch(/\ba[23]\b/);
   });
 
+  it('gives the verdicts and lines of the model engine if prepares are hidden', async () => {
+    const random = randomNumbers(4);
+    const naming = { acceptors: ['x', 'y', 'z'], values: ['tea', 'milk'], ballots: [0, 1, 2] };
+    const runs = Array.from({ length: 30 }, () => {
+      const [, ...events] = randomRun('Paxos', naming, 3, random) as { action: string }[];
+      const kept = events.filter(({ action }) => action !== 'Phase1a' || random() < 0.1);
+      const constants = { Acceptor: naming.acceptors, Ballot: [0, 1, 2, 3] };
+      return [{ constants, hidden: ['Phase1a'] }, ...kept.map((event) => ({ ...event, state: {} }))];
+    });
+    const expected = await verdictsOf(runs, { engine: 'model' });
+    expect(new Set(expected.map(({ verdict }) => verdict))).toEqual(new Set(['conforms', 'diverges']));
+    expect(await verdictsOf(runs, { engine: 'tlc', invariants: false })).toEqual(expected);
+  });
+
   it('passes no value or ballot that only the renaming has', async () => {
     const constants = { Acceptor: ['x'], Value: ['tea'], Ballot: [0, 1] };
     const runs = [round(1, 'tea', ['x']), round(1, 'v1', ['x']), round(2, 'tea', ['x'])];

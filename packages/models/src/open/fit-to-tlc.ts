@@ -2,6 +2,7 @@ import { integerKey, type Trace, traceKey } from '@synod/conformance/internal';
 import type { Constants, Specification } from '@synod/spec';
 import { interval, modelValue, set } from '@synod/tla';
 import { ballotsOf, type Fitting } from './fitting.js';
+import { hidesPrepares, namesProposals, prepareConstraint } from './hidden-prepares.js';
 import { loggedBallots } from './logged-ballots.js';
 import { ballotFields, baseName } from './ranked-space.js';
 import { type Rename, renamePattern, renameValue } from './rename.js';
@@ -20,6 +21,7 @@ interface FittedRun {
   readonly trace: Trace;
   readonly constants: Constants;
   readonly assumptions: readonly string[];
+  readonly actionConstraint: string | undefined;
 }
 
 /**
@@ -37,7 +39,7 @@ export function fitToTlc(trace: Trace, { model, defaults }: Fitting): FittedRun 
   const ofModel = membersOf(model.constants, 'Ballot');
   // Each unnamed ballot multiplies the states of hidden steps, so a gap gets only one.
   const perGap = run.ballots?.areListed === true ? Infinity : 1;
-  const { all: needed } = ballotsOf(run, model, perGap, undefined);
+  const { logged, all: needed } = ballotsOf(run, model, perGap, undefined);
   const ballots = declared ?? (needed.every((ballot) => ofModel.includes(ballot)) ? ofModel : needed);
   const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
   const values = new Map(membersOf(constants, 'Value').map((value, i) => [traceKey(value), `v${i + 1}`]));
@@ -61,11 +63,14 @@ export function fitToTlc(trace: Trace, { model, defaults }: Fitting): FittedRun 
   };
   const renamed = mapPatterns(run.trace, (pattern, field) => renamePattern(pattern, field, rename));
   const others = renameValue(members, '', (name) => modelValue(rename(name, 'a') as string)) as Constants;
+  const proposed = namesProposals(run.trace, specification) ? logged : ballots;
+  const constraint = prepareConstraint(proposed.flatMap((ballot) => ranks.get(ballot) ?? []));
   return {
     // The header's constants have the old names.
     trace: { ...renamed, header: { ...renamed.header, constants: new Map() } },
     constants: { ...others, Value, ...('Ballot' in model.constants && { Ballot }) },
     assumptions,
+    actionConstraint: hidesPrepares(run.trace, specification) ? constraint : undefined,
   };
 }
 

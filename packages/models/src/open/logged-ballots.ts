@@ -124,7 +124,7 @@ function maxUnnamed(trace: Trace, specification: Specification): number {
   return total;
 }
 
-function namesItsBallot(event: EventPayload, specification: Specification): boolean {
+export function namesItsBallot(event: EventPayload, specification: Specification): boolean {
   const { action, state } = event;
   if (parameterOf(event, 'Ballot', specification) !== undefined) return true;
   // Every step in a ballot sends a message or, in Voting, sets its acceptor's maxBal to that ballot.

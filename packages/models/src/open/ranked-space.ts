@@ -37,6 +37,7 @@ export interface RankedSpace {
  *
  * @param ballots in ascending order
  * @param show converts the ballots and values of the run, if they are stand-ins
+ * @param adapt changes the steps of the system, whose ballots are ranks
  * @throws InputError if the constants are invalid
  */
 export function rankedSpace(
@@ -44,11 +45,12 @@ export function rankedSpace(
   others: Constants,
   ballots: readonly bigint[],
   show: (value: TlaValue) => TlaValue,
+  adapt: (system: TransitionSystem) => TransitionSystem,
 ): RankedSpace {
   const values = ballots.map(ballotValue);
   const hasBallots = specification.constantNames.includes('Ballot');
   const rankConstants = { ...others, ...(hasBallots && { Ballot: interval(0, values.length - 1) }) };
-  const system = instantiate(withRanges(specification), rankConstants);
+  const system = adapt(instantiate(withRanges(specification), rankConstants));
   if (values.every((ballot, rank) => ballot === rank) && equal(show(others), others))
     return { space: modelSpace(system), constants: rankConstants };
   const restore = createRestorer(values, show);

@@ -1,7 +1,8 @@
 // Validates a trace with as few ballots as give the same answer as all of 0..bound.
-import type { ModelValidation, Validation } from '@synod/conformance/internal';
-import type { Constants, Specification } from '@synod/spec';
+import { type ModelValidation, once, type Validation } from '@synod/conformance/internal';
+import type { Constants, Specification, TransitionSystem } from '@synod/spec';
 import { InputError } from '@synod/tla';
+import { hidesPrepares, namesProposals, withIdlePromises, withPreparesFirst } from './hidden-prepares.js';
 import { chooseBallots, type LoggedBallots } from './logged-ballots.js';
 import { baseName } from './ranked-space.js';
 import type { ScalarRun } from './scalar-run.js';
@@ -26,7 +27,11 @@ export interface BallotSearch {
   readonly bound: number | undefined;
   readonly isDeclared: boolean;
   /** @param ballots in ascending order */
-  validate(specification: Specification, ballots: readonly bigint[]): ModelValidation;
+  validate(
+    specification: Specification,
+    ballots: readonly bigint[],
+    adapt?: (system: TransitionSystem) => TransitionSystem,
+  ): ModelValidation;
 }
 
 /**
@@ -41,17 +46,18 @@ export function searchBallots(search: BallotSearch): ModelValidation {
   const isDeclared = search.isDeclared || run.ballots !== undefined;
   const maxSeen = maxMentioned(search, logged);
   const bound = run.ballots?.highest ?? BigInt(search.bound ?? maxSeen);
-  const { validate, isComplete } = createValidator(search, logged, bound);
+  const { validate, isComplete, furthest } = createValidator(search, logged, bound);
   let result: ModelValidation | undefined;
   // The JSON field is a number, which cannot hold every bound.
   const withBound = (found: ModelValidation): ModelValidation =>
     bound > Number.MAX_SAFE_INTEGER ? found : { ...found, ballots: Math.max(0, Number(bound)) };
   try {
-    const first = bound > maxEagerBound ? 0 : logged.unnamed;
+    const first = bound > maxEagerBound || furthest !== undefined ? 0 : logged.unnamed;
     for (let perGap = first; ; perGap = Math.min(logged.unnamed, 2 * perGap + 1)) {
       result = validate(bound, perGap);
       if (result.validation.outcome.conforms) return withBound(result);
       if (isComplete(perGap)) break;
+      if (furthest !== undefined && furthest() === cutsText(result)) return withBound(result);
     }
     // A ballot range in the header is deliberate, so extend it only up to the highest ballot in the trace.
     const widened = isDeclared ? maxSeen : (bound > maxSeen ? bound : maxSeen) + 1n;
@@ -83,9 +89,15 @@ function createValidator(search: BallotSearch, { logged, named, unnamed }: Logge
   const needsAll = (trace.log?.said ?? trace.events).some(({ derived }) =>
     [...derived.keys()].some((name) => isPerBallot(baseName(name))),
   );
+  const isReduced = hidesPrepares(trace, specification);
+  const reduce = (system: TransitionSystem): TransitionSystem =>
+    isReduced ? withPreparesFirst(system) : system;
+  const relax = (system: TransitionSystem): TransitionSystem => withIdlePromises(reduce(system));
+  const canRelax = isReduced && logged.length > 0 && namesProposals(trace, specification);
   const choose = (highest: bigint, perGap: number): readonly bigint[] => {
     const usesAll = needsAll || (highest === bound && bound <= maxSmallBound);
-    const needed = usesAll || unnamed > 0 || !logged.some((ballot) => ballot <= highest) ? named : logged;
+    const needsLowest = unnamed > 0 && (perGap > 0 || !canRelax);
+    const needed = usesAll || needsLowest || !logged.some((ballot) => ballot <= highest) ? named : logged;
     const chosen = chooseBallots(needed, highest, usesAll ? Number.POSITIVE_INFINITY : perGap, maxUnnamed);
     if (chosen !== undefined) return chosen;
     const remedy = run.ballots ? 'list all in constants.Ballot' : 'set the highest ballot with --ballots';
@@ -99,13 +111,20 @@ function createValidator(search: BallotSearch, { logged, named, unnamed }: Logge
       // A trace that names all the ballots that it needs gains nothing from a higher bound.
       const isCovered = unnamed === 0 && (named.at(-1) as bigint) <= bound;
       if (last === undefined || !(isCovered || ballots.join() === last.ballots.join()))
-        last = { ballots, result: search.validate(needsAll ? specification : trimmed, ballots) };
+        last = { ballots, result: search.validate(needsAll ? specification : trimmed, ballots, reduce) };
       return last.result;
     },
+    /** The prefixes that no number of ballots can extend, if they are cheap to find. */
+    furthest: canRelax ? once(() => cutsText(search.validate(trimmed, logged, relax))) : undefined,
     /** Whether more ballots up to the bound cannot change the result. */
     isComplete: (perGap: number): boolean =>
       perGap >= unnamed || last?.ballots.length === Number(bound - (named[0] as bigint)) + 1,
   };
+}
+
+function cutsText({ validation }: ModelValidation): string {
+  const cuts = validation.outcome.maximal.map(({ cut }) => cut.join(' '));
+  return cuts.toSorted().join();
 }
 
 function matchesFurther(widened: Validation, { outcome }: Validation): boolean {

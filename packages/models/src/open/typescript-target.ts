@@ -8,7 +8,7 @@ import {
   traceKey,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
-import { type Constants, type Specification } from '@synod/spec';
+import { type Constants } from '@synod/spec';
 import { key, TlaSet, type TlaValue } from '@synod/tla';
 import { declareImpliedActions } from '../implied-actions.js';
 import type { Model } from '../model.js';
@@ -19,7 +19,7 @@ import { ballotFormReason, loggedBallots } from './logged-ballots.js';
 import { ballotValue, type RankedSpace, rankedSpace } from './ranked-space.js';
 import { membersOf, type RunConstants, runConstants } from './run-constants.js';
 import { type ScalarRun, scalarRun, singleDecree } from './scalar-run.js';
-import { searchBallots } from './search-ballots.js';
+import { type BallotSearch, searchBallots } from './search-ballots.js';
 
 /**
  * Creates a trace validator from the TypeScript port of a specification. Each constant is taken from the trace's
@@ -53,8 +53,8 @@ export async function typeScriptTarget(
       const mayBeUnnamed = query.action !== undefined && logged.unnamed > 0;
       return ballot === undefined || (bound ?? ballots) !== undefined || mayBeUnnamed || known.has(ballot);
     };
-    const validate = (trimmed: Specification, chosen: readonly bigint[]): ModelValidation => {
-      const opened = interruptible(options.expired, () => rankedSpace(trimmed, bounds, chosen, show));
+    const validate: BallotSearch['validate'] = (trimmed, chosen, adapt = (system) => system) => {
+      const opened = interruptible(options.expired, () => rankedSpace(trimmed, bounds, chosen, show, adapt));
       declareImpliedActions(opened.space, module);
       const target = {
         space: withTheorems({ ...opened.space, interpret, isListed }),

@@ -133,6 +133,22 @@ export function testEngine(engine: 'model' | 'graph' | 'tlc'): void {
     expect(await outcomes([stranger])).toEqual([expect.stringContaining('has the key a1')]);
   });
 
+  it('rejects a second value without a search of the ballots between two unlogged prepares', async () => {
+    const run = (first: unknown, second: unknown) => [
+      { ...header, hidden: ['Phase1a'] },
+      ...Acceptor.map((a) => step('Phase1b', a)),
+      step('Phase2a', first, 'tea'),
+      ...['x', 'y'].map((a) => step('Phase2b', a)),
+      ...['y', 'z'].map((a) => step('Phase1b', a)),
+      step('Phase2a', second, 'milk'),
+    ];
+    const found = await verdictsOf([run(0, 1), run(3, 9), run(11, 22), run(low, high)], {
+      engine,
+      maxFrontier: 300,
+    });
+    expect(found).toEqual(Array.from({ length: 4 }, () => ({ verdict: 'diverges', line: 10 })));
+  });
+
   it('supposes an unlogged ballot only where one fits', async () => {
     const raise = (b?: unknown) => ({ action: 'IncreaseMaxBal', params: { a: 'x', b } });
     const run = (last: unknown) => [{ ...header, spec: 'Voting' }, raise([1, 1]), raise(), raise(last)];

@@ -22,6 +22,8 @@ export interface TlcModel {
   readonly spec?: string;
   /** See `SpaceChecks`. */
   readonly impliedActions?: ReadonlyMap<string, string> | undefined;
+  /** A TLA+ formula that every step must satisfy. It must not change how far a trace matches. */
+  readonly actionConstraint?: string | undefined;
   /** Constant values as TLA+ text. They override those of the cfg file. */
   readonly constants?: ReadonlyMap<string, string>;
 }
@@ -51,6 +53,7 @@ export async function readTlcModel({
   spec,
   constants,
   impliedActions,
+  actionConstraint,
   timeout,
 }: TlcModel & { readonly timeout?: number | undefined }): Promise<ParsedModel> {
   const cfgText = readConfigText(cfg);
@@ -72,7 +75,7 @@ export async function readTlcModel({
     root: module,
     spec: spec ?? module,
     formulas,
-    config,
+    config: { ...config, actionConstraints: config.actionConstraints.concat(actionConstraint ?? []) },
     constants: constants ?? new Map(),
     impliedActions,
     taken: identifiers,
