@@ -263,7 +263,6 @@ ReportsHighestVote(a, s, b, R, D) ==
        /\ \/ \A vt \in own : Reaches(vt)
           \* A repeated prepare may get the first reply again.
           \/ /\ HasPromised(a, s, b)
-             /\ \A r \in R : Below(r[1], b)
              /\ \A vt \in own : Below(vt[1], b) => Reaches(vt)
           \* A decision may replace the vote, and reach the proposer another
           \* way. Then only KeepsEarlierValue protects the slot.

@@ -141,3 +141,20 @@ it('takes pairs as ballots of Paxos, and compares its values in full', async () 
   const wrong = run([1, 'p'], { op: 'put' });
   expect(await outcome(assertSchedules('Paxos', anyOf(...right, wrong)))).toMatch(/^diverges/);
 });
+
+it('lists a promise without a report, even if only one schedule has it', async () => {
+  const scenario: ScheduleScenario = async ({ log, spawn, pause }) => {
+    let hasReported = false;
+    const promise = (node: string) =>
+      spawn(node, async () => {
+        await pause('prepare');
+        log('Promise', { node, ballot: 1, ...((node === 'a' || hasReported) && { reported: null }) });
+        hasReported = true;
+      });
+    await Promise.all([promise('a'), promise('b')]);
+  };
+  const { unchecked } = await assertSchedules('ObservedPaxos', scenario, {
+    constants: { Acceptor: ['a', 'b'] },
+  });
+  expect(unchecked.map(({ name }) => name)).toContain('the reports of some promises');
+});

@@ -183,6 +183,7 @@ function mergeUnchecked(earlier: readonly Unchecked[], latest: readonly Unchecke
   return [...kept, ...latest.filter((check) => !isLack(check) && isNew(check))];
 }
 
-function isLack({ waiver }: Unchecked): boolean {
-  return waiver === 'nothing-to-check' || waiver === 'not-recorded';
+function isLack({ waiver, name }: Unchecked): boolean {
+  // No other run makes up for a promise whose report the Paxos kit could not compare.
+  return waiver === 'nothing-to-check' || (waiver === 'not-recorded' && !name.startsWith('the reports '));
 }

@@ -30,7 +30,11 @@ export function callText(line: Line): string {
     acceptors: valueText(line),
   };
   const names = [...signatures[line.action], ...(group === undefined ? [] : (['group'] as const))];
-  return `${line.action}(${names.flatMap((name) => texts[name] ?? []).join(', ')})`;
+  const { from, to } = (line.action === 'PromiseAll' ? line.report : undefined) ?? {};
+  const range = Object.entries({ from, to }).flatMap(([name, bound]) =>
+    Number.isFinite(bound) ? `${name} = ${bound}` : [],
+  );
+  return `${line.action}(${[...names.flatMap((name) => texts[name] ?? []), ...range].join(', ')})`;
 }
 
 /** `node-1 votes for "red" in ballot 2` */

@@ -1,6 +1,6 @@
 import { getOrCreate } from '@synod/state-space/internal';
 import type { Line } from './lines.js';
-import { covers, type ReportedVote } from './promise-report.js';
+import { covers, type PromiseReport, type ReportedVote } from './promise-report.js';
 import type { RunLines } from './run-lines.js';
 import type { PagedArray } from './storage/pager.js';
 
@@ -46,10 +46,7 @@ export class OwnVotes {
     return undefined;
   }
 
-  /**
-   * What a promise reports, by the key of the slot. That includes nothing for each covered slot in which its acceptor has
-   * voted. A decided slot may always be omitted, so once it has been, it is no longer listed.
-   */
+  /** What a promise reports, by the key of the slot. That is nothing for a covered slot that it omits. */
   slotsOf(promise: Line): ReadonlyMap<number, readonly ReportedVote[]> {
     const { action, groupId, node, report } = promise;
     if (report === undefined) return new Map();
@@ -57,18 +54,37 @@ export class OwnVotes {
     const slots = new Map<number, ReportedVote[]>();
     for (const vote of report.votes)
       getOrCreate(slots, this.#lines.slotKey(groupId, vote.slot), () => []).push(vote);
+    const { from, to } = report;
+    const latest = this.#latest.get(this.#lines.acceptorKey(groupId, node));
+    // An early part of a long reply is shorter than the votes above it.
+    const isEarlyPart =
+      latest > 0 && to - from < Math.min(this.#highestSlot(latest) - to, this.#lines.length);
+    const covered = isEarlyPart
+      ? Array.from({ length: Math.max(0, to - from + 1) }, (_, i) =>
+          this.#lines.slotKey(groupId, `${from + i}`),
+        )
+      : this.#omitted(promise, report, slots);
+    for (const key of covered) slots.set(key, slots.get(key) ?? []);
+    return slots;
+  }
+
+  /** In the order of the votes. A decided slot may always be omitted, so once it has been, its votes are unlinked. */
+  #omitted(
+    { groupId, node }: Line,
+    report: PromiseReport,
+    reported: ReadonlyMap<number, unknown>,
+  ): readonly number[] {
     const omitted: number[] = [];
     let [links, position] = [this.#latest, this.#lines.acceptorKey(groupId, node)];
     for (let link = links.get(position); link > 0; link = links.get(position)) {
       if (this.#highestSlot(link) < report.from) break;
       const { key, slot } = this.#lines.at(link - 1);
-      const isOmitted = !slots.has(key) && covers(report, slot);
+      const isOmitted = !reported.has(key) && covers(report, slot);
       if (isOmitted) omitted.push(key);
       if (isOmitted && this.decision(node, key)) links.set(position, this.#previous.get(link));
       else [links, position] = [this.#previous, link];
     }
-    for (const key of omitted.toReversed()) slots.set(key, []);
-    return slots;
+    return omitted.toReversed();
   }
 
   #highestSlot(link: number): number {

@@ -55,7 +55,7 @@ export function readReport(
   const form = isAll ? 'an array of {"slot": S, "ballot": B, "value": V}' : '{"ballot": B, "value": V}';
   const reject = (json: Json): never =>
     fail(`reported must be ${form}, or null for no vote, but has ${canonicalText(json).slice(0, 120)}`);
-  const entries = isAll ? elementsOf(reported, '#set') : [reported];
+  const entries = elementsOf(reported, '#set') ?? (isAll ? undefined : [reported]);
   const votes = (reported === null ? [] : (entries ?? reject(reported))).map((entry) => {
     const keys = Object.keys(entry ?? {});
     if (keys.length !== names.length || !names.every((name) => keys.includes(name))) reject(entry);
@@ -65,8 +65,10 @@ export function readReport(
     return { slot: name, ballot: ballotOf(ballot), value: canonicalText(value) };
   });
   const bound = (json: Json | undefined, otherwise: number): number => {
-    if (json === undefined) return otherwise;
-    return isIntegerSlot(nameText(json)) ? Number(nameText(json)) : fail('from and to must be integer slots');
+    if (json === undefined || json === null) return otherwise;
+    return /^-?\d+$/.test(nameText(json))
+      ? Number(nameText(json))
+      : fail('from and to must be integer slots');
   };
   return { votes, from: bound(from, -Infinity), to: bound(to, Infinity) };
 }

@@ -101,10 +101,6 @@ function stepBelowVote({ taken, stepOf }: Merge, history: History): string | und
   const { run } = history;
   /** For each acceptor of each group, the line of its highest vote in any slot, counting from 1. */
   const highestVotes = run.createArray();
-  const isReported = run.reports.logged > 0 && run.reports.missing === 0;
-  const remark = isReported
-    ? 'Its reports were checked'
-    : 'That is safe only if it still reports the higher vote';
   for (const line of taken()) {
     if (!isAcceptorLine(line)) continue;
     const { action, node, groupId, key, index } = line;
@@ -120,7 +116,7 @@ function stepBelowVote({ taken, stepOf }: Merge, history: History): string | und
       .filter((own) => own.node === node && stepOf(own.index) < stepOf(index));
     const vote = action === 'PromiseAll' ? top : highest(earlier);
     if (!isRepeat && vote !== undefined && isBelow(line, vote))
-      return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). ${remark}`;
+      return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). That is safe only if it still reports the higher vote`;
   }
   return undefined;
 }

@@ -39,6 +39,8 @@ describe('a report of one slot', () => {
     ['a vote above the promise', overwritten, promise('a', 2, vote(3, 'y'))],
     ['the first reply again', chosen, promise('a', 1, null)],
     ['a newer reply to a repeated prepare', chosen, promise('a', 1, vote(1, 'x'))],
+    ['an earlier reply again, after a higher vote', twoVotes, promise('a', 1, vote(1, 'x'))],
+    ['every vote', twoVotes, promise('a', 3, [vote(1, 'x'), vote(2, 'y')])],
     ['nothing, after its own decision', `${chosen}; Decide a x`, promise('a', 2, null)],
     ['a value that it has only learned', `${chosen}; Decide c x`, promise('c', 2, vote(99, 'x'))],
   ])('passes with %s', async (_, before, last) => {
@@ -47,10 +49,10 @@ describe('a report of one slot', () => {
 
   it.each([
     ['a lost vote', chosen, promise('a', 2, null)],
+    ['an empty list', chosen, promise('a', 2, [])],
     ['an older vote', twoVotes, promise('a', 3, vote(1, 'x'))],
     ['a lower vote that overwrote a higher one', overwritten, promise('a', 4, vote(1, 'x'))],
     ['the same, below the higher vote', overwritten, promise('a', 2, vote(1, 'x'))],
-    ['the same, in a repeated promise', overwritten, promise('a', 1, vote(1, 'x'))],
     ['the ballot of the promise', chosen, promise('a', 2, vote(2, 'x'))],
     ['another value', chosen, promise('a', 2, vote(1, 'z'))],
     ["another acceptor's vote", chosen, promise('c', 2, vote(1, 'x'))],
@@ -107,6 +109,10 @@ describe('a report of all slots', () => {
     ['conforms', threeSlots, null, { from: 4 }],
     [rule, threeSlots, [], {}],
     [rule, threeSlots, null, {}],
+    ['conforms', threeSlots, votes(1), { from: 1, to: 1 }],
+    [rule, threeSlots, [], { from: 1, to: 1 }],
+    [rule, threeSlots, votes(2), { from: 2, to: null }],
+    [rule, threeSlots, votes(2), { from: 2, to: 2 ** 63 }],
     [rule, threeSlots, votes(1, 3), {}],
     [rule, threeSlots, votes(3), { from: 2 }],
     [rule, threeSlots, [], { from: 3 }],
@@ -213,7 +219,7 @@ describe('a pass', () => {
 });
 
 it.each([
-  [promise('a', 2, []), 'or null for no vote'],
+  [promise('a', 2, 'None'), 'or null for no vote'],
   [promise('a', 2, { ballot: 1 }), 'or null for no vote'],
   [promise('a', 2, vote(null, null)), 'or null for no vote'],
   [promise('a', 2, { ...vote(1, 'x'), node: 'a' }), 'or null for no vote'],
@@ -277,6 +283,29 @@ it('reads reports through a mapping', async () => {
     return outcomeOf(await check({ 'map.json': map, 'run.log': ndjson(records) }));
   };
   expect([await outcome([entry]), await outcome([])]).toEqual(['conforms', rule]);
+});
+
+it('lets the mapping of a text log say that there is no vote', async () => {
+  const number = (name: string) => ({ '#from': '$.rest', match: `${name}=(\\d+)`, as: 'int' });
+  const value = { '#from': '$.rest', match: 'value=(\\w+)' };
+  const params = { node: '$.node', ballot: number('ballot') };
+  const reported = { '#from': { ballot: number('voted'), value }, else: null };
+  const map = JSON.stringify({
+    map: 1,
+    spec: 'ObservedPaxos',
+    format: { pattern: '^(?<node>\\w+) (?<event>\\w+) (?<rest>.*)$' },
+    constants: { Acceptor: acceptors, FirstBallot: 1 },
+    lines: [
+      { when: { '$.event': 'promise' }, action: 'Promise', params: { ...params, reported } },
+      { when: { '$.event': 'propose' }, action: 'Propose', params: { ...params, value } },
+      { when: { '$.event': 'accept' }, action: 'Accept', params: { ...params, value } },
+    ],
+  });
+  const before = 'p propose ballot=1 value=x\na accept ballot=1 value=x\nb promise ballot=2\n';
+  const outcome = async (last: string) =>
+    outcomeOf(await check({ 'map.json': map, 'run.log': `${before}${last}\n` }));
+  expect(await outcome('a promise ballot=2 voted=1 value=x')).toBe('conforms');
+  expect(await outcome('a promise ballot=2')).toBe(rule);
 });
 
 it('takes the report from the message in a trace of Paxos.tla', async () => {

@@ -80,6 +80,7 @@ export function readMapping(text: string, file: string): Mapping {
   const timeZone = readTimeZoneField(mapping.timeZone, fail);
   const optionalPaths = new Set<string>();
   const scope: Scope = {
+    allowsNull: mapping.spec === 'ObservedPaxos',
     names: definedNames,
     tables: new Map(allTables),
     inEach: false,

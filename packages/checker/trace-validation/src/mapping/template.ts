@@ -47,6 +47,8 @@ export interface Scope {
   readonly optionalPaths?: Set<string> | undefined;
   /** Whether paths are read as the log has them; see `valueAt`. */
   readonly verbatim?: boolean | undefined;
+  /** Whether `null` is a value, as in the Paxos kit, where it is the report of no vote. */
+  readonly allowsNull?: boolean;
   readonly fail: Fail;
 }
 
@@ -65,6 +67,7 @@ const tags = ['#from', '#constant', '#set', '#contains', '#tup', '#map', '#bigin
 export function compileTemplate(json: unknown, mappingPath: string, scope: Scope): Template {
   if (typeof json === 'string') return compileText(json, mappingPath, scope);
   if (typeof json === 'number' || typeof json === 'boolean') return () => json;
+  if (json === null && scope.allowsNull === true) return () => null;
   if (Array.isArray(json)) {
     return arrayOf(json.map((element, index) => compileTemplate(element, `${mappingPath}[${index}]`, scope)));
   }

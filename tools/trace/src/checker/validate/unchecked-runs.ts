@@ -34,7 +34,9 @@ function runName({ files: [file = ''], covered }: TraceReport, perDirectory: boo
 function linesOf(report: TraceReport, run: string): readonly Line[] {
   const checks = uncheckedOf(report);
   return checks.flatMap((check) => {
-    const listed = checks.filter(({ reason }) => reason === check.reason);
+    // Each waived rule has its own count.
+    const listed =
+      check.waiver === 'waived-rule' ? [check] : checks.filter(({ reason }) => reason === check.reason);
     return listed[0] === check ? uncheckedLines(listed).map((text) => ({ run, text, check })) : [];
   });
 }
