@@ -8,13 +8,13 @@ import type { EngineHeap } from '../engine-heap.js';
 import type { Lowered } from '../ir/model.js';
 import { enterTable, InternTable, stringOrder, wordOf } from '../values/intern-table.js';
 import { LoggedValues } from './logged.js';
-import { enterSlots, type Slots } from './loops/sites.js';
+import { type Slots, withSlots } from './loops/sites.js';
 import { type Names, Program } from './program.js';
 import { type JsonEvent, type StepContext, successorOf } from './step.js';
-import { attempt, budget, gaveUp, scanWeight } from './values/budget.js';
+import { attempt, Budget, gaveUp, scanWeight } from './values/budget.js';
 import { keyOf } from './values/canonical.js';
 import { countParts, importer, intern, toTla } from './values/convert.js';
-import { enterUniverse, type Universe, type Value } from './values/values.js';
+import { inUniverse, List, type Universe, type Value } from './values/values.js';
 
 /** A state of an ordinary engine. */
 export interface EncodedState {
@@ -23,8 +23,6 @@ export interface EncodedState {
 }
 
 const maxKeyWork = 300;
-const identities = new WeakMap<object, number>();
-let lastIdentity = 0;
 
 /** A state that stays valid, whatever steps are taken from it or from any other. */
 export class InPlaceState {
@@ -41,29 +39,26 @@ export class InPlaceState {
 
   /** About how many values it is made of. */
   get parts(): number {
-    budget.credit = Infinity;
-    return this.values.reduce<number>((sum, value) => sum + countParts(value), 0);
+    const count = (): number => this.values.reduce<number>((sum, value) => sum + countParts(value), 0);
+    return inUniverse(this.universe, new Budget(Infinity), count);
   }
 
   /** Equal keys mean equal states. A large value has the same key only while it is identical. */
   get key(): string {
-    enterUniverse(this.universe);
+    const { universe } = this;
     const keys = this.values.map((value) => {
       if (typeof value !== 'object') return String(value);
-      budget.credit = maxKeyWork;
-      return attempt(() => keyOf(value)) ?? getOrCompute(identities, value, () => ++lastIdentity);
+      const key = inUniverse(universe, new Budget(maxKeyWork), () => attempt(() => keyOf(value)));
+      return key ?? getOrCompute(universe.identities, value, () => ++universe.lastId);
     });
     return JSON.stringify(keys);
   }
 
   /** @param heap where to put the values, unless another heap has them already */
   encode(heap: EngineHeap): EncodedState {
-    enterUniverse(this.universe);
-    budget.credit = Infinity;
-    return (this.#encoded ??= {
-      heap,
-      words: heap.enter(() => Int32Array.from(this.values, (value) => wordOf(intern(value)))),
-    });
+    const words = (): Int32Array =>
+      heap.enter(() => Int32Array.from(this.values, (value) => wordOf(intern(value))));
+    return (this.#encoded ??= { heap, words: inUniverse(this.universe, new Budget(Infinity), words) });
   }
 }
 
@@ -130,6 +125,9 @@ export class InPlaceEngine {
       stringOrder: stringOrder(lowered.texts),
       shapes: new Map(),
       sortsSteps: false,
+      emptySet: new List([]),
+      lastId: 0,
+      identities: new WeakMap(),
     };
     this.#logged = new LoggedValues(
       options.modelValue as (name: string) => symbol | undefined,
@@ -140,7 +138,7 @@ export class InPlaceEngine {
   decode({ heap, words }: EncodedState): InPlaceState | undefined {
     const convert = importer();
     const values = heap.enter(() =>
-      this.#attempt(Infinity, () => Array.from(words, (word) => convert(heap.valueAt(word)))),
+      this.#attempt(new Budget(Infinity), () => Array.from(words, (word) => convert(heap.valueAt(word)))),
     );
     return values && new InPlaceState(values, { slots: new Map(), universe: this.#universe });
   }
@@ -152,10 +150,10 @@ export class InPlaceEngine {
     if (this.#scratch === undefined || this.#scratch.bytes > maxScratchBytes)
       this.#scratch = new InternTable(texts);
     const outer = enterTable(this.#scratch);
-    enterSlots(from.slots);
     this.#universe.sortsSteps = labels.length < maxLabels;
     this.#logged.allowsEmptyObject = checks.allowsEmptyObject;
-    const values = this.#attempt(this.credit * scanWeight, () => {
+    const budget = new Budget(this.credit * scanWeight);
+    const values = this.#attempt(budget, () => {
       const program = (this.#program ??= new Program(this.#lowered, names));
       const invariantsHold = program.invariants(checks.invariants);
       const context = {
@@ -166,7 +164,9 @@ export class InPlaceEngine {
         invariantsHold,
         hasExcluded: checks.hasExcluded,
       };
-      return events.reduce((state, event) => successorOf(state, event, context), from.values);
+      return withSlots(from.slots, () =>
+        events.reduce((state, event) => successorOf(state, event, context), from.values),
+      );
     });
     enterTable(outer);
     this.peakCost = Math.max(this.peakCost, this.credit + (budget.granted - budget.credit) / scanWeight);
@@ -178,21 +178,17 @@ export class InPlaceEngine {
     const { labels, maxLabels } = this.#options;
     const convert = (): readonly TlaValue[] =>
       bindInternTable(this.#scratch as InternTable)(
-        () => this.#attempt(Infinity, () => values.map(toTla)) ?? [],
+        () => this.#attempt(new Budget(Infinity), () => values.map(toTla)) ?? [],
       );
     if (labels.length < maxLabels) labels.push(new DeferredLabel(action, lazily(convert)));
   };
 
-  #attempt<T>(credit: number, work: () => T): T | undefined {
-    enterUniverse(this.#universe);
-    budget.credit = credit;
-    budget.granted = 0;
-    budget.depth = 0;
+  #attempt<T>(budget: Budget, work: () => T): T | undefined {
     try {
-      return work();
+      return inUniverse(this.#universe, budget, work);
     } catch (error) {
       if (error !== gaveUp && !(error instanceof RangeError || error instanceof InputError)) throw error;
-      this.reason = String(error === gaveUp ? gaveUp.cause : error);
+      this.reason = error === gaveUp ? budget.reason : (error as Error).message;
       return undefined;
     }
   }

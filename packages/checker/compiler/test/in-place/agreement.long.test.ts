@@ -172,3 +172,26 @@ it('agrees on the steps of generated specifications', async () => {
   expect(rejected).toBeGreaterThan(100);
   expect(accepted).toBeGreaterThan(needless);
 });
+
+it('agrees on functions on BOOLEAN, whichever models the process has run before', async () => {
+  const counts = [];
+  // Each model has another number of shapes before its first such function.
+  for (const fields of [0, 1, 3, 0]) {
+    const records = Array.from({ length: fields }, (_, i) => `[f${i} |-> 0]`).join();
+    const pair = await pairOf(
+      modelOf(String.raw`VARIABLES other, filed
+Result(n) == [b \in BOOLEAN |-> IF b THEN n ELSE 0]
+Init == other = <<${records}>> /\ filed = {}
+File(n) == Result(n) \notin filed /\ filed' = filed \cup {Result(n)} /\ UNCHANGED other
+Next == \E n \in Nat : File(n)`),
+      2,
+    );
+    for (const [step, n] of [1, 2, 3, 4, 5, 2, 6, 5, 1].entries()) {
+      const [words] = pair.plain.successors('File', [n]);
+      const next = pair.compare({ action: 'File', parameters: [n] }, words, `${fields} fields, step ${step}`);
+      if (words) pair.moveTo(words, step === 3 ? undefined : next);
+    }
+    counts.push(pair.counts);
+  }
+  expect(total(counts)).toEqual({ accepted: 24, rejected: 12, needless: 0 });
+});

@@ -20,7 +20,7 @@ import { enabledIn } from './guards.js';
 import { less, negate } from './logic.js';
 import { candidatesOf, lookupOf } from './lookups.js';
 import { minus, plus } from './operators.js';
-import { newName, type Operator, operands, type Term, uses } from './terms.js';
+import { chargeSource, newName, type Operator, operands, type Term, uses } from './terms.js';
 import { track } from './tracking.js';
 
 /** A JavaScript function in the making. */
@@ -112,7 +112,11 @@ function cacheOf(part: Term): Operator {
   });
 }
 
+/** About the length of a name with its punctuation. */
+const charactersPerTerm = 10;
+
 function code(part: Term, frame: Frame): string {
+  chargeSource(charactersPerTerm * (1 + part.free.size));
   if (!isCached(part, frame)) return plainCode(part, frame);
   return `${refer(
     frame,

@@ -73,9 +73,13 @@ function mayBeLazy(value: Term): boolean {
 
 export const asValue = (value: Term): Term => (mayBeLazy(value) ? call(concrete, value) : value);
 
-/** The conditions that make up a test, in the order of their evaluation. */
-export function conjuncts(test: Term): readonly Term[] {
-  if (test.op === '&&') return test.args.flatMap(conjuncts);
+/** The conditions that make up a test, in the order of their evaluation. One that recurs is listed once. */
+export function conjuncts(test: Term, seen: Set<Term> = new Set()): readonly Term[] {
+  if (seen.has(test)) return [];
+  seen.add(test);
   const [inner] = operands(test);
-  return test.op === negate && inner.op === '||' ? inner.args.map(not).flatMap(conjuncts) : [test];
+  if (test.op === '&&') return test.args.flatMap((part) => conjuncts(part, seen));
+  return test.op === negate && inner.op === '||'
+    ? inner.args.flatMap((part) => conjuncts(not(part), seen))
+    : [test];
 }

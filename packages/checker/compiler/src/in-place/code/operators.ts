@@ -20,6 +20,7 @@ import {
 } from '../values/functions.js';
 import {
   booleans,
+  counts,
   functions,
   hasForm,
   integers,
@@ -39,7 +40,6 @@ import {
   enumerated,
   int32,
   integer,
-  Lazy,
   type Operand,
   type Shape,
   tuple,
@@ -52,7 +52,6 @@ export const plus = (a: Operand, b: Operand): number => int32(integer(a) + integ
 export const minus = (a: Operand, b: Operand): number => int32(integer(a) - integer(b));
 export const cardinality = (set: Operand): number => enumerated(set).size;
 const pair = (argument: Value, value: Value): Value => newTable([argument], [value]);
-const counts = new Lazy(Infinity, (value) => typeof value === 'number' && value > 0);
 
 type Fold = (element: Value, sum: Value) => Value;
 
@@ -69,7 +68,7 @@ const builders: Readonly<Record<string, (...args: Term[]) => Term>> = {
   Nat: () => literal(naturals),
   Int: () => literal(integers),
   STRING: () => literal(strings),
-  BOOLEAN: () => literal(booleans),
+  BOOLEAN: () => call(booleans),
   '~': not,
   '=>': (a, b) => or(not(a), b),
   '<=>': (a, b) => call(equal, asTest(a), asTest(b)),

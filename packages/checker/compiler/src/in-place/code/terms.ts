@@ -28,6 +28,7 @@ interface Terms {
   readonly byKey: Map<string, Term>;
   readonly literals: Map<unknown, Term>;
   count: number;
+  sourceLength: number;
 }
 
 const tables = new WeakMap<Universe, Terms>();
@@ -39,9 +40,18 @@ function terms(): Terms {
   const table = getOrCompute(
     tables,
     universe,
-    (): Terms => ({ byKey: new Map(), literals: new Map(), count: 0 }),
+    (): Terms => ({ byKey: new Map(), literals: new Map(), count: 0, sourceLength: 0 }),
   );
   return ++table.count > maxTerms ? giveUp('too many terms') : table;
+}
+
+/** A term is shared by its uses, but its code is repeated in each. */
+const maxSourceLength = 5_000_000;
+
+/** Counts the characters that a term adds to the generated source. */
+export function chargeSource(length: number): void {
+  const table = tables.get(universe) as Terms;
+  if ((table.sourceLength += length) > maxSourceLength) giveUp('too much code');
 }
 
 function create(

@@ -4,7 +4,6 @@ import { changes } from '../values/compare.js';
 import { noteOn } from '../values/tables.js';
 import {
   elements,
-  emptySet,
   enumerated,
   type FunctionValue,
   Interval,
@@ -16,6 +15,7 @@ import {
   type Operand,
   Sequence,
   type SetValue,
+  universe,
   type Value,
 } from '../values/values.js';
 import { type Key, Type, Version } from '../values/versions.js';
@@ -161,7 +161,7 @@ export function lookUp(
   if (probes === undefined || index === undefined) return undefined;
   return attempt(() => {
     const bucket = index.buckets.get(index.classifier.ofProbes(probes) as Key);
-    if (bucket === undefined) return emptySet;
+    if (bucket === undefined) return universe.emptySet;
     let [start, end] = [0, bucket.length];
     if (index.ranked >= 0) {
       const { relation } = conditions[index.ranked] as Condition;

@@ -31,10 +31,17 @@ interface Slot {
 /** The slots of one run, by site. Runs that take turns would undo each other's updates if they shared them. */
 export type Slots = Map<object, Map<Key, Slot>>;
 
+/** Those of the current call. */
 let slots: Slots;
 
-export function enterSlots(next: Slots): void {
+export function withSlots<T>(next: Slots, work: () => T): T {
+  const outer = slots;
   slots = next;
+  try {
+    return work();
+  } finally {
+    slots = outer;
+  }
 }
 
 /** Each view follows every change, so many of them are slower than an index. */

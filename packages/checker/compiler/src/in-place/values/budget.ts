@@ -1,10 +1,10 @@
 // Nothing in this folder reports an error. It gives up, and the ordinary engine repeats the work.
 
 /** There is only one, because capturing a stack takes longer than a step. */
-export const gaveUp: Error = new Error('in-place evaluation gave up');
+export const gaveUp: Error = Object.freeze(new Error('in-place evaluation gave up'));
 
 export function giveUp(reason: string): never {
-  gaveUp.cause = reason;
+  budget.reason = reason;
   throw gaveUp;
 }
 
@@ -18,8 +18,31 @@ export function attempt<T>(evaluate: () => T): T | undefined {
   }
 }
 
-/** The work that may still be done, how much of it loops were granted to start with, and the depth of recursion. */
-export const budget: { credit: number; granted: number; depth: number } = { credit: 0, granted: 0, depth: 0 };
+/** What one call into the engine may spend. No two calls share one. */
+export class Budget {
+  /** The work that may still be done, in elements of short collections. */
+  credit: number;
+  /** How much of it loops were granted to start with. */
+  granted = 0;
+  /** The depth of recursion. */
+  depth = 0;
+  /** Why the evaluation last gave up. */
+  reason = '';
+
+  constructor(credit: number) {
+    this.credit = credit;
+  }
+}
+
+/** That of the current call. Undefined outside of one. */
+export let budget: Budget;
+
+/** Returns the previous budget. */
+export function enterBudget(next: Budget): Budget {
+  const outer = budget;
+  budget = next;
+  return outer;
+}
 
 /** The ordinary engine may avoid a pass over a long collection, so each of its elements costs this much, and not 1. */
 export const scanWeight = 32;

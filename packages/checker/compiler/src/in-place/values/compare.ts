@@ -165,7 +165,7 @@ export function valuesIn(f: FunctionValue, set: SetValue | Lazy): Answer {
   return answer;
 }
 
-const noChanges: readonly Change[] = [];
+const noChanges: readonly Change[] = Object.freeze([]);
 const isOfDomain = ({ before, after }: Change): boolean => before === undefined || after === undefined;
 
 /** Undefined unless the versions share a table. */

@@ -17,16 +17,19 @@ import {
   List,
   type Operand,
   type Shape,
+  sharedSet,
   tuple,
   type Value,
 } from './values.js';
 
-export const naturals: Lazy = new Lazy(Infinity, (value) =>
+export const naturals: Lazy = sharedSet(-1, (value) =>
   typeof value === 'number' ? value >= 0 : unlike(value),
 );
-export const integers: Lazy = new Lazy(Infinity, (value) => typeof value === 'number' || unlike(value));
-export const strings: Lazy = new Lazy(Infinity, (value) => typeof value === 'string' || unlike(value));
-export const booleans: List = new List([false, true]);
+export const integers: Lazy = sharedSet(-2, (value) => typeof value === 'number' || unlike(value));
+export const strings: Lazy = sharedSet(-3, (value) => typeof value === 'string' || unlike(value));
+/** The numbers of copies in a bag. */
+export const counts: Lazy = sharedSet(-4, (value) => typeof value === 'number' && value > 0);
+export const booleans = (): List => new List([false, true]);
 
 /** The set of the values that are made from one element of each set. */
 function combinations(sets: readonly Operand[], make: (items: Value[]) => Value): List {
@@ -41,10 +44,7 @@ function combinations(sets: readonly Operand[], make: (items: Value[]) => Value)
 export function subsets(base: Operand): Lazy {
   const enumerate = (): List => {
     const all = elements(base);
-    return combinations(
-      all.map(() => booleans),
-      (row) => new List(all.filter((_, i) => row[i])),
-    );
+    return combinations(all.map(booleans), (row) => new List(all.filter((_, i) => row[i])));
   };
   return new Lazy(
     2 ** asSet(base).size,

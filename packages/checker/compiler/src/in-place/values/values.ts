@@ -2,7 +2,7 @@
 // their class. The fields that are not `readonly` are caches: `memberOf` is the `id` of the last lazy set found to contain it.
 import { integersFrom } from '../../values/intern-table.js';
 import { maxEnumeratedSize } from '../../values/primitives.js';
-import { charge, giveUp } from './budget.js';
+import { type Budget, charge, enterBudget, giveUp } from './budget.js';
 import { isText, type Key, Version } from './versions.js';
 
 /** A value that can be stored and compared. A symbol is an untyped model value. */
@@ -14,7 +14,10 @@ export type Operand = Value | Lazy;
 /** Undefined means false too, but the ordinary engine may fail on values whose types differ. */
 export type Answer = boolean | undefined;
 
-/** What the values of one model share. */
+/**
+ * What the values of one run share. Caches in a value mean something only in its universe, so no other run may reach
+ * that value: whatever a module keeps at its top level must be frozen.
+ */
 export interface Universe {
   /** Larger collections are tables, and loops over them are incremental. */
   readonly maxSmallSize: number;
@@ -23,12 +26,24 @@ export interface Universe {
   readonly shapes: Map<string, Shape>;
   /** Whether actions must find their steps in the ordinary engine's order, because their labels are kept. */
   sortsSteps: boolean;
+  readonly emptySet: List;
+  /** The last `id` of a lazy set, or of a value that is too large for a key. */
+  lastId: number;
+  readonly identities: WeakMap<object, number>;
 }
 
+/** That of the current call. Undefined outside of one, so code that forgets to enter fails at once. */
 export let universe: Universe;
 
-export function enterUniverse(next: Universe): void {
+export function inUniverse<T>(next: Universe, budget: Budget, work: () => T): T {
+  const [outer, outerBudget] = [universe, enterBudget(budget)];
   universe = next;
+  try {
+    return work();
+  } finally {
+    universe = outer;
+    enterBudget(outerBudget);
+  }
 }
 
 /** A set, as an array of distinct elements that are comparable with each other. */
@@ -73,24 +88,27 @@ export class Interval {
   }
 }
 
-let lazySets = 0;
-
 /** A set that is given by its test. The ordinary engine keeps the same sets lazy, so both make the same comparisons. */
 export class Lazy {
   /** A reference would keep alive the state that its test reads, and so every earlier one. */
-  readonly id: number = ++lazySets;
+  readonly id: number;
   /** NaN if it is unknown. */
   readonly size: number;
   readonly has: (value: Value) => Answer;
   readonly enumerate: (() => SetValue) | undefined;
   enumerated: SetValue | undefined;
 
-  constructor(size: number, has: Lazy['has'], enumerate?: () => SetValue) {
+  constructor(size: number, has: Lazy['has'], enumerate?: () => SetValue, id: number = ++universe.lastId) {
+    this.id = id;
     this.size = size;
     this.has = has;
     this.enumerate = enumerate;
   }
 }
+
+/** An infinite set that all universes share. Its `id` must be negative, and its own. */
+export const sharedSet = (id: number, has: Lazy['has']): Lazy =>
+  Object.freeze(new Lazy(Infinity, has, undefined, id));
 
 /** A domain other than `1..n`, sorted. Equal domains have the same `id`. */
 export interface Shape {
@@ -133,7 +151,6 @@ export class Sequence {
   }
 }
 
-export const emptySet: List = new List([]);
 export const tuple = (items: Value[]): Sequence => new Sequence(items, 0, items.length);
 
 export const isSet = (value: unknown): value is SetValue =>

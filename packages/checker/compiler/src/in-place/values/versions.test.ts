@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { random } from '../../../../tla/fuzz/random.js';
-import { budget } from './budget.js';
+import { Budget, enterBudget } from './budget.js';
 import { pathFrom, Table, Version } from './versions.js';
 
 it('every version keeps its entries, whichever others are read or updated', () => {
-  budget.credit = Infinity;
+  enterBudget(new Budget(Infinity));
   const rng = random(135, 0);
   const kept = Array.from({ length: 5 }, () => [new Version<number>(new Table(), 0), new Map()]) as [
     Version<number>,
@@ -26,7 +26,7 @@ it('every version keeps its entries, whichever others are read or updated', () =
 });
 
 it('an old version that is never read keeps few later ones alive', () => {
-  budget.credit = Infinity;
+  enterBudget(new Budget(Infinity));
   const first = new Version<number>(new Table(), 0);
   let last = first;
   for (let step = 0; step < 50_000; step++) last = last.with(step % 10, step % 10, step);
