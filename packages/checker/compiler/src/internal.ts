@@ -42,6 +42,7 @@ export {
 export type { JsonEvent } from './in-place/step.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
+export { libraryCallsTo } from './ir/library-calls.js';
 export { subformulas } from './ir/traverse.js';
 export { evaluatedFormulas, isRecordSource, usedBuiltins, usedConstants } from './ir/used-formulas.js';
 export { loadEngine } from './load-program.js';

@@ -11,6 +11,7 @@ import {
   forEachSuccessor,
   heapOf,
   InPlaceEngine,
+  libraryCallsTo,
 } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
@@ -137,10 +138,16 @@ function createSpace(
     ...engineRenewal(engine, states, (next) => createSpace(next, options, inherited, true), !isRenewed),
     footprints: isGoalDirected && lowered ? () => footprintsOf(lowered(), modelValue) : undefined,
     inPlace: inPlaceOf(options, inherited),
+    callersOf: lowered && callFinder(lowered),
     size: stepsOf.size,
     takeTimes: () => stopwatch.take(),
     hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
   });
+}
+
+/** The result outlives its space, so it must not be a closure of `createSpace`. */
+function callFinder(lowered: () => Lowered): Renewal['callersOf'] {
+  return (span) => libraryCallsTo(span, lowered());
 }
 
 function inPlaceOf(
@@ -357,17 +364,16 @@ function createSelector(
       return withSuccessorQuery(toEngineQuery(query), () => find(state));
     const { some: isSample } = query;
     const bypassesCache = isSample === true || overrides !== undefined;
-    return (
-      (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
-    );
+    return (bypassesCache ? undefined : cachedSteps(state, query)) ?? runQuery(state, query, overrides);
   };
 }
 
-/** Caches all transitions of an action from a state, if they are requested repeatedly and there are not many. */
+/** Caches all transitions of an action from a state, if different queries ask for them and there are not many. */
 function createActionCache(
   runQuery: (state: number, query: StepQuery, overrides: Partial<SuccessorQuery>) => readonly SpaceStep[],
-): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
-  const cache = new Map<string, readonly SpaceStep[] | 'requested-once' | 'too-many'>();
+): (state: number, query: StepQuery) => readonly SpaceStep[] | undefined {
+  /** Until there is a second query, an entry is the first one. */
+  const cache = new Map<string, readonly SpaceStep[] | StepQuery | 'too-many'>();
   const tryEnumerate = (state: number, action: string | undefined): readonly SpaceStep[] | 'too-many' => {
     const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
     try {
@@ -379,13 +385,19 @@ function createActionCache(
       throw error;
     }
   };
-  return (state, action) => {
-    const id = `${state} ${action}`;
-    let entry = cache.get(id);
-    if (entry === 'requested-once') entry = tryEnumerate(state, action);
-    cache.set(id, entry ?? 'requested-once');
-    return typeof entry === 'object' ? entry : undefined;
+  return (state, query) => {
+    const id = `${state} ${query.action}`;
+    let entry = cache.get(id) ?? query;
+    // A trace that is matched again asks the same of each state, in other objects.
+    if (typeof entry === 'object' && 'action' in entry && entry !== query && textOf(entry) !== textOf(query))
+      entry = tryEnumerate(state, query.action);
+    cache.set(id, entry);
+    return Array.isArray(entry) ? entry : undefined;
   };
+}
+
+function textOf({ parameters, after = [] }: StepQuery): string {
+  return JSON.stringify([...parameters, ...after].map((pattern) => pattern?.json));
 }
 
 /** The maximum number of states tried when looking for the set that a parameter ranges over. */

@@ -32,6 +32,8 @@ export interface Renewal {
   readonly hasExcluded: () => boolean;
   /** The scans since the last call. */
   readonly takeScans: () => readonly Scan[];
+  /** The user's own formulas that lead to a scan in a bundled module. */
+  readonly callersOf?: ((span: Scan['span']) => readonly Scan['span'][]) | undefined;
   /** A running count of the iterations of loops, and of recursive calls. Absent without a compiled module. */
   readonly operations?: () => number;
   /** The milliseconds of each action, invariant and property since the last call. Absent without a compiled module. */
