@@ -91,6 +91,11 @@ function stepMismatch(
       const message = `${action} does not lead from ${describeStates(states)} to the logged state with any parameters`;
       return { event, kind: 'observation', message, ...failing(), possible: enabledLabels };
     }
+    // An empty sample proves nothing.
+    if (isTruncated(space, states, exactQuery)) {
+      const message = `${event.text} does not lead from ${describeStates(states)} to the logged state; it has too many possible steps to tell whether it is enabled`;
+      return { event, kind: 'observation', message, ...failing(), possible: enabledLabels };
+    }
     const message =
       enabledLabels.length > 0
         ? `${action} is enabled in ${describeStates(states, 'at least one')}, but not with these parameters`
