@@ -1,9 +1,11 @@
 // Reads an execution whole, or streams it if both its files and `planRun` allow that.
 
 import { statSync } from 'node:fs';
+import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import {
-  maxUnstreamedEvents,
+  maxKeptEvents,
+  maxWholeEvents,
   planRun,
   type TraceEvent,
   type TraceReport,
@@ -49,7 +51,9 @@ export async function readOrValidate(
   const skipped: ReadFailure[] = [];
   const reopen = inputs.every(({ canReopen }) => canReopen) ? () => openRun(inputs, options, []) : undefined;
   const result = await openRun(inputs, options, skipped)
-    .then((run) => validateIfLong({ ...run, reopen }, inputs, validate))
+    .then((run) =>
+      validateIfLong({ ...run, reopen }, inputs, validate, maxReadWhole(run.log.header, options)),
+    )
     .catch((error: unknown): ReadFailure => ({ files, error: asInputError(error) }));
   for (const input of inputs) input.close();
   if (result instanceof InputError) throw result;
@@ -62,10 +66,16 @@ export async function readOrValidate(
     : [...skipped, explainFailure({ files, error })];
 }
 
+/** The Paxos kit has one algorithm, and streams only to save memory. */
+function maxReadWhole(header: TraceHeader, { unordered }: ReadOptions): number {
+  return unordered === true ? maxKeptEvents : maxWholeEvents(header);
+}
+
 async function validateIfLong(
   run: RunStream,
   inputs: Inputs,
   validate: ValidateStream,
+  maxEvents: number,
 ): Promise<ReadResult | TraceReport | InputError> {
   const rest = run.batches[Symbol.asyncIterator]();
   const events: TraceEvent[] = [];
@@ -75,7 +85,7 @@ async function validateIfLong(
   }
   for (let next = await rest.next(); next.done !== true; next = await rest.next()) {
     for (const event of next.value) events.push(event);
-    if (events.length > maxUnstreamedEvents) return validate({ ...run, batches: batches() });
+    if (events.length > maxEvents) return validate({ ...run, batches: batches() });
   }
   // A trace lists its events file by file.
   const ranks = new Map(run.files.map(inputFinder(inputs)).map(({ name }, index) => [name, index]));
@@ -86,11 +96,7 @@ async function validateIfLong(
 }
 
 /** Consumes nothing, so that the inputs can still be read whole, which is more compact than a list of their events. */
-async function shouldStream(
-  inputs: Inputs,
-  context: EngineContext,
-  { unordered }: ReadOptions,
-): Promise<boolean> {
+async function shouldStream(inputs: Inputs, context: EngineContext, reading: ReadOptions): Promise<boolean> {
   const { options, mapping } = context;
   const header = inputs.find((input) => input.header !== undefined)?.header;
   if (header === undefined || inputs.some(({ isDocument }) => isDocument === true)) return false;
@@ -101,8 +107,9 @@ async function shouldStream(
   if (hasPipe && inputs.length > 1 && mapping?.rules.some(({ counted }) => counted) === true) return false;
   // Counting the lines of a pipe would delay its errors, and those of a mapped log say little about its events.
   const skipsCount = options.together !== true && (hasPipe || mapping !== undefined);
-  if (!skipsCount && !(await mayBeLong(inputs, mapping === undefined))) return false;
-  if (unordered === true) return header.order === 'total';
+  if (!skipsCount && !(await mayBeLong(inputs, mapping === undefined, maxReadWhole(header, reading))))
+    return false;
+  if (reading.unordered === true) return header.order === 'total';
   const models = new Set(inputs.flatMap((input) => input.header?.model ?? []));
   const model = models.size === 1 ? [...models][0] : undefined;
   try {
@@ -127,18 +134,18 @@ const minEventBytes = 14;
 const maxCountedBytes = 16 * 1024 * 1024;
 
 /** @param areClassified whether the inputs have been looked at, so that it is known which are compressed */
-async function mayBeLong(inputs: Inputs, areClassified: boolean): Promise<boolean> {
+async function mayBeLong(inputs: Inputs, areClassified: boolean, maxEvents: number): Promise<boolean> {
   let [lines, bytes] = [0, 0];
   if (areClassified && inputs.every(({ canReopen, isGzipFile }) => canReopen && !isGzipFile())) {
     const sizes = inputs.map(({ path }) => statSync(path, { throwIfNoEntry: false })?.size ?? 0);
-    if (sizes.reduce((sum, size) => sum + size, 0) <= maxUnstreamedEvents * minEventBytes) return false;
+    if (sizes.reduce((sum, size) => sum + size, 0) <= maxEvents * minEventBytes) return false;
   }
   for (const input of inputs) {
     try {
       for await (const chunk of input.peek()) {
         bytes += chunk.length;
         for (let end = chunk.indexOf(10); end >= 0; end = chunk.indexOf(10, end + 1)) lines += 1;
-        if (lines > maxUnstreamedEvents + inputs.length || bytes > maxCountedBytes) return true;
+        if (lines > maxEvents + inputs.length || bytes > maxCountedBytes) return true;
       }
     } catch (error) {
       // The reader meets the error again.

@@ -133,7 +133,7 @@ export { timeoutError } from './search/search.js';
 export { clockSum, hasClocks } from './stamps.js';
 export type { EventArchive } from './stream/history.js';
 export type { StreamValidator } from './stream/run-validator.js';
-export { maxUnstreamedEvents } from './stream/sizes.js';
+export { maxKeptEvents, maxWholeEvents } from './stream/sizes.js';
 export * from './text-internal.js';
 export { narrowOrder } from './time-order.js';
 export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';

@@ -33,6 +33,9 @@ busy == {m.to : m \in msgs}
 Small == \E k \in Key : v[k] + coin < 4
 Known == \A m \in msgs : m.n = 5 => v[m.to] < 4
 Partial == \A m \in msgs : m.n = 4 /\ v[m.to] = 5 => rows[m.n] # {}
+Bounded == coin = 0 /\ []Small /\ <>(coin = 2)
+Gentle == \A k \in Key : [][v'[k] - v[k] < 5]_v
+Grows == [][Len(log') > Len(log) => 1 \div log'[Len(log')][1] < 2]_<<log, rows>>
 ====`;
 
 const set = (items: Iterable<unknown>) => ({ '#set': [...items] });
@@ -134,39 +137,43 @@ function faultyEvents(rng: Random): object[] {
   }
 }
 
-it.each(['', 'INVARIANTS Small Known', 'INVARIANTS Partial Known', 'CONSTRAINT Small'])(
-  'matching in place changes no report, wherever it hands over: %s',
-  async (checks) => {
-    const model = await modelOfText(text, `INIT Init NEXT Next CONSTANT Key = {a, b, c} ${checks}`);
-    const verdicts = new Set<string>();
-    const { run: runInPlace } = Object.getOwnPropertyDescriptors(InPlaceEngine.prototype);
-    const accepted = { single: 0, partitioned: 0 };
-    for (let run = 0; run < runs(80); run++) {
-      const rng = random(135, run);
-      const kind = run % 8 === 0 ? 'partitioned' : 'single';
-      const trace =
-        kind === 'single'
-          ? traceOfLines(header, faultyEvents(rng))
-          : partitionedTrace(header, [legalEvents(rng), faultyEvents(rng), faultyEvents(rng)]);
-      const report = () =>
-        JSON.stringify(
-          reportTrace(trace, model, ['run'], { invariants: true }),
-          (name, value) => (name === 'seconds' ? 0 : value),
-          1,
-        );
-      const open = vi.spyOn(InPlaceMatcher, 'open').mockReturnValue(undefined);
-      const expected = report();
-      open.mockRestore();
-      vi.spyOn(InPlaceEngine.prototype, 'run').mockImplementation(function (this: InPlaceEngine, ...args) {
-        const state = runInPlace.value?.apply(this, args);
-        if (state !== undefined) accepted[kind] += args[1].length;
-        return rng.below(20) === 0 ? undefined : state;
-      });
-      expect(report(), `run ${run}`).toBe(expected);
-      verdicts.add(JSON.parse(expected).verdict);
-    }
-    expect([...verdicts].toSorted()).toEqual(['conforms', 'could not tell', 'diverges']);
-    expect(accepted.single).toBeGreaterThan(runs(800));
-    expect(accepted.partitioned).toBeGreaterThan(runs(100));
-  },
-);
+it.each([
+  '',
+  'INVARIANTS Small Known',
+  'INVARIANTS Partial Known',
+  'CONSTRAINT Small',
+  'PROPERTIES Bounded Gentle',
+  'INVARIANT Known PROPERTY Grows',
+])('matching in place changes no report, wherever it hands over: %s', async (checks) => {
+  const model = await modelOfText(text, `INIT Init NEXT Next CONSTANT Key = {a, b, c} ${checks}`);
+  const verdicts = new Set<string>();
+  const { run: runInPlace } = Object.getOwnPropertyDescriptors(InPlaceEngine.prototype);
+  const accepted = { single: 0, partitioned: 0 };
+  for (let run = 0; run < runs(80); run++) {
+    const rng = random(135, run);
+    const kind = run % 8 === 0 ? 'partitioned' : 'single';
+    const trace =
+      kind === 'single'
+        ? traceOfLines(header, faultyEvents(rng))
+        : partitionedTrace(header, [legalEvents(rng), faultyEvents(rng), faultyEvents(rng)]);
+    const report = () =>
+      JSON.stringify(
+        reportTrace(trace, model, ['run'], { invariants: true }),
+        (name, value) => (name === 'seconds' ? 0 : value),
+        1,
+      );
+    const open = vi.spyOn(InPlaceMatcher, 'open').mockReturnValue('');
+    const expected = report();
+    open.mockRestore();
+    vi.spyOn(InPlaceEngine.prototype, 'run').mockImplementation(function (this: InPlaceEngine, ...args) {
+      const state = runInPlace.value?.apply(this, args);
+      if (state !== undefined) accepted[kind] += args[1].length;
+      return rng.below(20) === 0 ? undefined : state;
+    });
+    expect(report(), `run ${run}`).toBe(expected);
+    verdicts.add(JSON.parse(expected).verdict);
+  }
+  expect([...verdicts].toSorted()).toEqual(['conforms', 'could not tell', 'diverges']);
+  expect(accepted.single).toBeGreaterThan(runs(800));
+  expect(accepted.partitioned).toBeGreaterThan(runs(100));
+});

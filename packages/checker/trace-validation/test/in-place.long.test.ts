@@ -17,13 +17,19 @@ Probe == ENABLED Tick /\ UNCHANGED <<users, posts, clock, list>>
 Push == list' = <<clock, list>> /\ UNCHANGED <<users, posts, clock>>
 Next == Tick \/ Probe \/ Push \/ \E u \in users : Leave(u)
 AuthorsExist == \A p \in posts : p.by \in users
+Eventually == <>(clock < 0)
+Always == [](clock >= 0)
+Never == [](clock < 5)
+Advances == [][clock' > clock]_clock
+Stands == [][clock < 5]_clock
+Stable == [](clock > 5 => [](clock > 5))
 ====`;
 
 const leave = (u: number) => ({ action: 'Leave', params: [u] });
 
 /** Validates ticks with some other events among them, and counts the events that the in-place engine was given. */
-async function validate(length: number, eventAt: (index: number) => object | undefined) {
-  const model = await modelOfText(text, 'INIT Init NEXT Next INVARIANT AuthorsExist');
+async function validate(length: number, eventAt: (index: number) => object | undefined, checks = '') {
+  const model = await modelOfText(text, `INIT Init NEXT Next INVARIANT AuthorsExist ${checks}`);
   const events = Array.from({ length }, (_, i) => eventAt(i) ?? { action: 'Tick' });
   const { mock } = vi.spyOn(InPlaceEngine.prototype, 'run').mockClear();
   const report = reportTrace(traceOfLines({ trace: 1, spec: 'M' }, events), model, ['run'], {
@@ -36,13 +42,51 @@ async function validate(length: number, eventAt: (index: number) => object | und
   return { ...report, ...counts };
 }
 
-it('takes all of a long run, and nothing of a short one', async () => {
-  expect(await validate(10_000, () => undefined)).toMatchObject({
+it('takes all of a run that is longer than one block', async () => {
+  expect(await validate(250, () => undefined)).toMatchObject({
     verdict: 'conforms',
     accepted: 0,
     wasted: 0,
   });
-  expect(await validate(10_001, () => undefined)).toMatchObject({ verdict: 'conforms', accepted: 10_001 });
+  expect(await validate(251, () => undefined)).toMatchObject({ verdict: 'conforms', accepted: 251 });
+});
+
+it.each([
+  ['Eventually', 'conforms', 2000],
+  ['Always', 'conforms', 2000],
+  ['Advances', 'conforms', 2000],
+  ['Never', 'diverges', 4],
+  ['Stands', 'diverges', 4],
+  ['Stable', 'conforms', 0],
+])('with the property %s, the run %s, and %i events are in place', async (name, verdict, accepted) => {
+  const report = await validate(2000, () => undefined, `PROPERTY ${name}`);
+  expect(report).toMatchObject({ verdict, accepted });
+});
+
+it('stops matching a short run once its report needs all of it', async () => {
+  const { invariants, accepted } = await validate(9000, (i) => (i === 500 ? leave(1) : undefined));
+  expect(invariants).toMatchObject([{ status: 'violated', line: 502 }]);
+  expect(accepted).toBeLessThan(500);
+});
+
+it('does not let an earlier run change the verdict of a later one', async () => {
+  const module = String.raw`---- MODULE M ----
+EXTENDS Naturals
+VARIABLES filed, clerk
+Result(n) == [answer \in BOOLEAN |-> IF answer THEN n ELSE 0]
+Init == filed = {} /\ clerk = [at |-> "desk"]
+File(n) == Result(n) \notin filed /\ filed' = filed \cup {Result(n)} /\ UNCHANGED clerk
+Leave == \E n \in {1, 2} : clerk' = [at |-> "lunch", hours |-> n] /\ UNCHANGED filed
+Return == clerk' = [at |-> "desk"] /\ UNCHANGED filed
+Next == Leave \/ Return \/ \E n \in Nat : File(n)
+====`;
+  const model = await modelOfText(module, 'INIT Init NEXT Next');
+  const good = Array.from({ length: 12_000 }, (_, n): object => ({ action: 'File', params: [n] }));
+  const bad = good.toSpliced(400, 0, { action: 'Leave' }, { action: 'Return' }).with(11_500, good[5] ?? {});
+  const reports = [good, bad].map((events) =>
+    reportTrace(traceOfLines({ trace: 1, spec: 'M' }, events), model, ['run']),
+  );
+  expect(reports.map(({ matched }) => matched)).toEqual([12_000, 11_500]);
 });
 
 it('finds a missing dependency of an invariant at run time', async () => {
@@ -110,6 +154,6 @@ Inv == ${invariant}
     seconds: 0,
   });
   const actual = await report();
-  vi.spyOn(InPlaceMatcher, 'open').mockReturnValue(undefined);
+  vi.spyOn(InPlaceMatcher, 'open').mockReturnValue('');
   expect(actual).toEqual(await report());
 });

@@ -49,11 +49,13 @@ Next == Tick \\/ Flip \\/ Read \\/ \\E v \\in Nat : Reply(v)`;
 Init == f = [k \\in 1..1000 |-> 0] /\\ n = 0
 Next == f' = [f EXCEPT ![1 + (n % 1000)] = n] /\\ n' = n + 1
 Local == \\A k \\in 1..1000 : f[k] >= 0
-Global == \\A k \\in 1..1000 : (f[k] * n) % 2 < 2`;
+Global == \\A k \\in 1..1000 : (f[k] * n) % 2 < 2
+Summed == LET F == INSTANCE Functions IN F!FoldFunction(+, 0, f) >= 0`;
 
   it.each([
     ['Local', []],
-    ['Global', [expect.stringMatching(/^M\.tla:7: validation is slow/)]],
+    ['Global', [expect.stringMatching(/^M\.tla:7: validation is slow.*too much work/)]],
+    ['Summed', [expect.stringMatching(/^M\.tla:8: validation is slow.*FoldFunction\(\+, 0, f\)/)]],
   ])('names only an invariant that scans the state: %s', async (name, warnings) => {
     const events = eventsOf(() => ({ action: 'Next' }));
     expect(await reportOf(table, {}, events, `INVARIANT ${name}`)).toMatchObject({

@@ -6,7 +6,7 @@ import { reportTrace } from '../src/run/check-trace.js';
 import { canStream } from '../src/run/plan.js';
 import { type ReportOptions, reportRun } from '../src/run/report-run.js';
 import { RunValidator } from '../src/stream/run-validator.js';
-import { maxUnstreamedEvents } from '../src/stream/sizes.js';
+import { maxKeptEvents } from '../src/stream/sizes.js';
 import type { Trace } from '../src/trace.js';
 import { type Draft, linesOfDraft } from './oracle/draft.js';
 import { randomRun, randomSpecification } from './oracle/generated-runs.js';
@@ -135,7 +135,7 @@ function follow(trace: Trace, model: Model, options: ReportOptions, rng: Random)
 }
 
 it('streams even short traces', () => {
-  expect(maxUnstreamedEvents).toBeLessThan(5);
+  expect(maxKeptEvents).toBeLessThan(5);
   expect(models.every(({ model }) => canStream(model))).toBe(true);
 });
 

@@ -76,6 +76,7 @@ export interface InPlaceOptions {
 export interface InPlaceChecks
   extends Pick<StepContext, 'hasExcluded'>,
     Pick<LoggedValues, 'allowsEmptyObject'> {
+  /** Also the properties of the forms `[]P` and `[][A]_v`. */
   readonly invariants: readonly string[];
 }
 
@@ -155,13 +156,12 @@ export class InPlaceEngine {
     const budget = new Budget(this.credit * scanWeight);
     const values = this.#attempt(budget, () => {
       const program = (this.#program ??= new Program(this.#lowered, names));
-      const invariantsHold = program.invariants(checks.invariants);
       const context = {
         program,
         logged: this.#logged,
         variables,
         onLabel: this.#universe.sortsSteps ? this.#addLabel : undefined,
-        invariantsHold,
+        checks: program.checks(checks.invariants),
         hasExcluded: checks.hasExcluded,
       };
       return withSlots(from.slots, () =>

@@ -1,5 +1,5 @@
 import { getOrCompute } from '../cache.js';
-import { call as callOf } from '../ir/formula.js';
+import { call as callOf, type Formula } from '../ir/formula.js';
 import type { Lowered, Named } from '../ir/model.js';
 import { planOfAction } from '../plan/query/specialize.js';
 import { planTerm, type Step } from './code/actions.js';
@@ -17,6 +17,14 @@ export interface Action {
   readonly run: (step: Step, ...variables: Value[]) => void;
 }
 
+export interface Checks {
+  readonly inState: OfState<boolean>;
+  /** It takes the variables of a state, and then those of its successor. Undefined if there is no action property. */
+  readonly onStep: OfState<boolean> | undefined;
+}
+
+const bodiesOf = (formulas: readonly Named[]): readonly Formula[] => formulas.map(({ body }) => body);
+
 /** Resolves the names in a trace, which may omit the prefix of an instance. Undefined if there is no such thing. */
 export interface Names {
   readonly action: (logged: string) => string | undefined;
@@ -31,9 +39,10 @@ export class Program {
   readonly #names: Names;
   readonly #translator: Translator;
   readonly #scope: Scope & { readonly now: readonly Term[] };
+  readonly #next: readonly Term[];
   readonly #actions = new Map<string | undefined, Action>();
   readonly #operators = new Map<string, OfState<Value>>();
-  readonly #invariants = new Map<string, OfState<boolean>>();
+  readonly #checks = new Map<string, Checks>();
 
   constructor(lowered: Lowered, names: Names) {
     const { variables, constraints, actionConstraints, lowering } = lowered;
@@ -42,11 +51,11 @@ export class Program {
     this.#names = names;
     this.#translator = new Translator(lowering);
     this.#scope = { names: new Map(), now, next: variables.map(() => undefined) };
-    const tests = [
-      ...this.#tests(constraints, { now: next, next: [] }),
-      ...this.#tests(actionConstraints, { next }),
-    ];
-    this.isWithinConstraints = tests.length === 0 ? undefined : compile([...now, ...next], and(...tests));
+    this.#next = next;
+    this.isWithinConstraints = this.#stepTest([
+      ...this.#tests(bodiesOf(constraints), { now: next, next: [] }),
+      ...this.#tests(bodiesOf(actionConstraints), { next }),
+    ]);
   }
 
   /** @param logged undefined for the next-state relation */
@@ -68,18 +77,33 @@ export class Program {
     });
   }
 
-  invariants(names: readonly string[]): OfState<boolean> {
-    return getOrCompute(this.#invariants, names.join(), () => {
-      const all = this.#lowered.invariants.filter(({ name }) => names.includes(name));
-      if (!names.every((wanted) => all.some(({ name }) => name === wanted))) giveUp('an unknown invariant');
-      return compile(this.#scope.now, and(...this.#tests(all, {})));
+  /** The invariants and the safety properties with these names. The parts for initial states are left out. */
+  checks(names: readonly string[]): Checks {
+    return getOrCompute(this.#checks, names.join(), () => {
+      const [invariants, properties] = [this.#lowered.invariants, this.#lowered.properties];
+      const isNamed = ({ name }: Pick<Named, 'name'>): boolean => names.includes(name);
+      if (!names.every((wanted) => [...invariants, ...properties].some(({ name }) => name === wanted)))
+        giveUp('an unknown invariant');
+      const parts = properties.filter(isNamed);
+      const always = [...bodiesOf(invariants.filter(isNamed)), ...parts.flatMap((part) => part.always)];
+      const steps = parts
+        .flatMap((part) => part.steps)
+        .map(({ action, unchanged, span }): Formula => ({ op: 'or', items: [action, unchanged], span }));
+      return {
+        inState: compile(this.#scope.now, and(...this.#tests(always, {}))),
+        onStep: this.#stepTest(this.#tests(steps, { next: this.#next })),
+      };
     });
   }
 
+  #stepTest(tests: readonly Term[]): OfState<boolean> | undefined {
+    return tests.length === 0 ? undefined : compile([...this.#scope.now, ...this.#next], and(...tests));
+  }
+
   /** Each conjunct keeps its value while the variables that it reads do not change. */
-  #tests(formulas: readonly Named[], states: Partial<Scope>): readonly Term[] {
+  #tests(formulas: readonly Formula[], states: Partial<Scope>): readonly Term[] {
     return formulas
-      .flatMap(({ body }) => conjuncts(asTest(this.#translator.term(body, { ...this.#scope, ...states }))))
+      .flatMap((body) => conjuncts(asTest(this.#translator.term(body, { ...this.#scope, ...states }))))
       .map(share);
   }
 

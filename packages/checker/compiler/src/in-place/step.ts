@@ -2,7 +2,7 @@ import type { Json } from '@synod/tla';
 import type { Known } from '../plan/query/operators.js';
 import type { Step } from './code/actions.js';
 import type { JsonObject, LoggedValues } from './logged.js';
-import type { OfState, Program } from './program.js';
+import type { Checks, Program } from './program.js';
 import { giveUp } from './values/budget.js';
 import { same } from './values/compare.js';
 import type { Value } from './values/values.js';
@@ -21,7 +21,7 @@ export interface StepContext {
   readonly logged: LoggedValues;
   readonly variables: readonly string[];
   readonly onLabel: ((action: string, parameters: readonly Value[]) => void) | undefined;
-  readonly invariantsHold: OfState<boolean>;
+  readonly checks: Checks;
   /** Whether a constraint has excluded a step already. The ordinary engine must see the first one. */
   readonly hasExcluded: boolean;
 }
@@ -97,8 +97,10 @@ class EventStep implements Step {
 
   observe(values: readonly Value[]): void {
     const { state, derived } = this.#event;
-    const { program, variables, logged, invariantsHold } = this.#context;
-    if (!invariantsHold(...values)) giveUp('an invariant is false');
+    const { program, variables, logged, checks } = this.#context;
+    if (!checks.inState(...values)) giveUp('an invariant is false');
+    if (values !== this.#from && checks.onStep?.(...this.#from, ...values) === false)
+      giveUp('an action property is false');
     for (const name in state)
       if (!logged.matches(values[positionOf(name, variables)] as Value, state[name] as Json)) return;
     for (const name in derived)

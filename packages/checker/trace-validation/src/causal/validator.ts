@@ -10,7 +10,7 @@ import { timeoutError } from '../search/search.js';
 import { BlockMatcher } from '../stream/block-matcher.js';
 import { CausalBuffer } from '../stream/causal-order.js';
 import type { StreamValidator } from '../stream/run-validator.js';
-import { maxExplainedEvents, maxUnstreamedEvents } from '../stream/sizes.js';
+import { maxExplainedEvents, maxKeptEvents } from '../stream/sizes.js';
 import { reportError, reportWindow, type StreamedRun } from '../stream/window-report.js';
 import type { TraceEvent } from '../trace.js';
 import { ProcessLogs } from './process-logs.js';
@@ -99,7 +99,7 @@ export class CausalValidator implements StreamValidator {
       if (!(error instanceof InputError)) throw error;
       if (worst?.report.verdict === 'diverges') return worst;
       const run = reportError(this.#request, this.events, error);
-      return withWarnings(run, matcher?.scans.warnings(0, error.code === 'limit') ?? []);
+      return withWarnings(run, matcher?.slowFormula(0, error.code === 'limit') ?? []);
     }
   }
 
@@ -110,7 +110,7 @@ export class CausalValidator implements StreamValidator {
     headerCheckOf(model)?.(log);
     assertSameSpec(log, space);
     const matcher = new BlockMatcher({ ...log.header, order: 'total' }, space, options);
-    matcher.isLong = this.#logs.length > maxUnstreamedEvents;
+    matcher.isLong = this.#logs.length > maxKeptEvents;
     return matcher;
   }
 
@@ -130,7 +130,7 @@ export class CausalValidator implements StreamValidator {
       orderWarnings: orderWarnings(traceOf(log, [])),
     };
     const run = reportWindow(request, { checkpoint: matcher.withoutState(clean), events: [], summary });
-    return withWarnings(run, matcher.scans.warnings(events * this.#logs.processes.length));
+    return withWarnings(run, matcher.slowFormula(events * this.#logs.processes.length));
   }
 }
 

@@ -1,7 +1,7 @@
 import type { ReportedRun, ReportOptions } from '../run/report-run.js';
 import type { EventArchive } from '../stream/history.js';
 import type { RunValidator } from '../stream/run-validator.js';
-import { maxUnstreamedEvents } from '../stream/sizes.js';
+import { maxKeptEvents } from '../stream/sizes.js';
 import type { TraceEvent } from '../trace.js';
 
 /**
@@ -20,7 +20,7 @@ export class EarlierEvents {
   }
 
   add(events: readonly TraceEvent[]): void {
-    if (this.validator === undefined && this.length >= this.#archives.length * maxUnstreamedEvents)
+    if (this.validator === undefined && this.length >= this.#archives.length * maxKeptEvents)
       this.#archives.push(this.#createArchive());
     this.length += events.length;
     this.#archives.at(-1)?.add(events);

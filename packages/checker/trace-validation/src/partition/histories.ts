@@ -2,7 +2,7 @@ import { isStressTest } from '@synod/state-space/core/internal';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
 import type { EventArchive } from '../stream/history.js';
 import type { RunValidator } from '../stream/run-validator.js';
-import { maxUnstreamedEvents } from '../stream/sizes.js';
+import { maxKeptEvents } from '../stream/sizes.js';
 import type { TraceEvent } from '../trace.js';
 import { EarlierEvents } from './earlier-events.js';
 import type { OpenInstance } from './open-instance.js';
@@ -48,7 +48,7 @@ export class Histories {
    */
   limit(instance: OpenInstance, isCleared: boolean): void {
     // A validator is large, so only one instance at a time gets a head start.
-    const maxLength = isCleared || this.#validators > 0 ? maxArchivedEvents : maxUnstreamedEvents;
+    const maxLength = isCleared || this.#validators > 0 ? maxArchivedEvents : maxKeptEvents;
     if (instance.length > maxLength) this.#handOver(instance);
     if (instance.earlier?.validator !== undefined || !(instance.run as Run).isPlain) this.#drain(instance);
   }
@@ -57,7 +57,7 @@ export class Histories {
   prepare(instance: OpenInstance): readonly TraceEvent[] {
     const { run } = instance;
     if (Array.isArray(run)) return run;
-    if (instance.length > maxUnstreamedEvents) this.#handOver(instance);
+    if (instance.length > maxKeptEvents) this.#handOver(instance);
     if (instance.earlier?.validator !== undefined) this.#drain(instance);
     return [...(instance.earlier?.read() ?? []), ...eventsOf(run)];
   }

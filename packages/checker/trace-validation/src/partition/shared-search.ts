@@ -20,7 +20,7 @@ import type { Matcher } from '../search/matcher.js';
 import { defaultStrategyThreshold } from '../search/search.js';
 import { Frontiers, initialFrontier, noFrontier } from '../search/total/frontiers.js';
 import { InPlaceMatcher } from '../stream/in-place.js';
-import { maxUnstreamedEvents } from '../stream/sizes.js';
+import { maxKeptEvents } from '../stream/sizes.js';
 import type { TraceEvent } from '../trace.js';
 
 /** Stands for a frontier that the shared search could not compute. */
@@ -229,7 +229,7 @@ export class SharedSearch {
   }
 
   push(run: Run, event: TraceEvent): void {
-    const isInPlace = ++this.#events > maxUnstreamedEvents && this.#advanceInPlace(run, event);
+    const isInPlace = ++this.#events > maxKeptEvents && this.#advanceInPlace(run, event);
     const kind = isInPlace ? undefined : this.#kindOf(run, event);
     const isPlain = kind !== undefined && (event.start ?? event.end ?? event.clock) === undefined;
     run.history.push(isPlain ? this.#shapeOf(kind, event) : { kind: -1, event }, event.place.line, event.seq);
@@ -257,8 +257,8 @@ export class SharedSearch {
   }
 
   #advanceInPlace(run: Run, event: TraceEvent): boolean {
-    const matcher = run.isClean && run.novelEvents >= minNovelEvents ? this.#inPlace() : undefined;
-    if (matcher === undefined) return false;
+    const matcher = run.isClean && run.novelEvents >= minNovelEvents ? this.#inPlace() : '';
+    if (typeof matcher === 'string') return false;
     const mayEnter = (): boolean => run.novelEvents >= matcher.entryCost && this.states(run)?.length === 1;
     const from = run.inPlace ?? (mayEnter() ? this.save(run.frontier)[0] : undefined);
     if (from === undefined) return false;

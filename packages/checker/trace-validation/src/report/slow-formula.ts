@@ -1,4 +1,4 @@
-import { renewalOf, type Scan } from '@synod/state-space/core/internal';
+import { type Renewal, renewalOf, type Scan } from '@synod/state-space/core/internal';
 import { type StateSpace, withRelativePath } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 
@@ -16,9 +16,11 @@ const maxTextLength = 80;
 export class ScanTally {
   readonly #byPlace = new Map<string, Scan>();
   readonly #times = new Map<string, number>();
+  #callersOf: Renewal['callersOf'];
 
   /** Adds what a space has evaluated since the last call. */
   add(space: StateSpace): this {
+    this.#callersOf = renewalOf(space).callersOf;
     for (const { span, elements } of renewalOf(space).takeScans()) {
       const place = `${span.file}:${span.line}:${span.text}`;
       this.#byPlace.set(place, { span, elements: elements + (this.#byPlace.get(place)?.elements ?? 0) });
@@ -45,13 +47,18 @@ export class ScanTally {
     const [slowest] = [...this.#byPlace.values()].toSorted((a, b) => b.elements - a.elements);
     if (slowest === undefined || slowest.elements < Math.max(minElements, minElementsPerEvent * events))
       return [];
-    const { file, line, text } = withRelativePath({
-      ...slowest.span,
-      text: slowest.span.text.replaceAll(/\s+/g, ' '),
-    });
+    // The user cannot change a bundled module, and the tally does not say which of its callers is the slow one.
+    const callers = (this.#callersOf?.(slowest.span) ?? []).map(withRelativePath);
+    const [span = withRelativePath(slowest.span), ...others] = callers;
+    const { file, line } = span;
+    const text = span.text.replaceAll(/\s+/g, ' ');
+    const places = [...new Set(others.map((other) => `${other.file}:${other.line}`))].filter(
+      (place) => place !== `${file}:${line}`,
+    );
+    const alternatives = places.length === 0 ? '' : `, or its like at ${places.join(', ')}`;
     const formula = text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
     return [
-      `${file}:${line}: validation is slow because this formula keeps visiting every element of a large value: ${formula}`,
+      `${file}:${line}: validation is slow because this formula keeps visiting every element of a large value: ${formula}${alternatives}`,
     ];
   }
 }

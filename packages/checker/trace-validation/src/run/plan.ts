@@ -12,7 +12,7 @@ import {
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { InvariantOptions } from '../safety/invariants.js';
-import { maxUnstreamedEvents } from '../stream/sizes.js';
+import { maxWholeEvents } from '../stream/sizes.js';
 import type { TraceValidator } from './report-run.js';
 
 interface RunPlan {
@@ -35,7 +35,7 @@ export function planRun(
 ): RunPlan {
   const { events = Infinity, needsStates = false, canReread = false } = options;
   if (header.partition !== undefined) return { mode: 'whole', reason: 'each instance has its own plan' };
-  if (events <= maxUnstreamedEvents) return { mode: 'whole', reason: 'the report lists every event' };
+  if (events <= maxWholeEvents(header)) return { mode: 'whole', reason: 'the run is short' };
   if (needsStates) return { mode: 'whole', reason: 'the caller needs every state' };
   if (!canStream(model)) return { mode: 'whole', reason: 'the model cannot continue from a checkpoint' };
   if (!defersInvariants(model, options)) return { mode: 'stream', reason: 'the run is long' };

@@ -35,6 +35,8 @@ export class SafetyEvaluator {
   readonly findings: Findings;
   readonly names: readonly string[];
   readonly propertyNames: readonly string[];
+  /** Whether a property depends on more of the past than one step. */
+  readonly hasMonitors: boolean;
   readonly #uses: { readonly invariants: boolean; readonly properties: boolean };
   readonly #initial: readonly Predicate<[number]>[];
   readonly #always: readonly Predicate<[number]>[];
@@ -48,6 +50,7 @@ export class SafetyEvaluator {
   ) {
     this.findings = findings;
     this.#uses = { invariants: invariants.length > 0, properties: properties.length > 0 };
+    this.hasMonitors = properties.some(({ monitor }) => monitor !== undefined);
     this.#initial = properties.flatMap(({ name, initial: holds }) => (holds ? [{ name, holds }] : []));
     this.#always = [
       ...invariants,
@@ -62,10 +65,6 @@ export class SafetyEvaluator {
 
   get isEmpty(): boolean {
     return this.names.length === 0;
-  }
-
-  get hasProperties(): boolean {
-    return this.#uses.properties;
   }
 
   get checksSteps(): boolean {
@@ -114,13 +113,14 @@ export class SafetyEvaluator {
   }
 
   /** An evaluator of the same checks in a renewal of its space. */
-  movedTo({ invariants = [], properties = () => [] }: ExtendedSpace): SafetyEvaluator {
+  movedTo(space: ExtendedSpace): SafetyEvaluator {
+    return evaluatorIn(space, this.#uses, this.findings);
+  }
+
+  /** Like `movedTo`, but with findings of their own, and without keeping this evaluator's space alive. */
+  detached(): (space: ExtendedSpace) => SafetyEvaluator {
     const uses = this.#uses;
-    return new SafetyEvaluator(
-      uses.invariants ? invariants : [],
-      uses.properties ? properties() : [],
-      this.findings,
-    );
+    return (space) => evaluatorIn(space, uses);
   }
 
   #evaluate<States extends readonly number[]>(
@@ -141,4 +141,16 @@ export class SafetyEvaluator {
     for (const { name } of failures) this.findings.failedNames.add(name);
     return failures.length === 0 ? noFailures : failures;
   }
+}
+
+function evaluatorIn(
+  { invariants = [], properties = () => [] }: ExtendedSpace,
+  uses: { readonly invariants: boolean; readonly properties: boolean },
+  findings?: Findings,
+): SafetyEvaluator {
+  return new SafetyEvaluator(
+    uses.invariants ? invariants : [],
+    uses.properties ? properties() : [],
+    findings,
+  );
 }

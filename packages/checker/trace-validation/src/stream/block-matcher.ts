@@ -100,6 +100,8 @@ export class BlockMatcher {
   /** Some states that were reached in place, with their positions. Once one recurs, memoizing gets its turn. */
   readonly #sampled = new Map<string, number>();
   #hasRecurred = false;
+  /** What has last kept a block from the in-place engine. */
+  #obstacle = '';
 
   /** @throws InputError if the header does not fit the specification */
   constructor(header: TraceHeader, original: ExtendedSpace, options: InvariantOptions) {
@@ -149,8 +151,13 @@ export class BlockMatcher {
     return [...new Set([...this.#warnings, ...this.#epoch.binder.warnings])];
   }
 
-  get scans(): ScanTally {
-    return this.#scans.add(this.#epoch.space);
+  /** A warning if a formula has made these events slow. */
+  slowFormula(events: number, isAtLimit?: boolean): readonly string[] {
+    const cause = this.#obstacle === '' ? '' : ` (the in-place engine stopped at: ${this.#obstacle})`;
+    return this.#scans
+      .add(this.#epoch.space)
+      .warnings(events, isAtLimit)
+      .map((warning) => warning + cause);
   }
 
   /** @throws InputError if an event uses a name that the specification lacks */
@@ -184,9 +191,11 @@ export class BlockMatcher {
   }
 
   #advanceInPlace(from: Checkpoint, events: readonly TraceEvent[]): Checkpoint | undefined {
-    const inPlace = from.states.length === 1 ? this.#inPlace() : undefined;
+    const opened = this.#inPlace();
+    const inPlace = typeof opened !== 'string' && from.states.length > 1 ? 'several possible states' : opened;
+    if (typeof inPlace === 'string') this.#obstacle = inPlace;
     const [state] = from.states as [SavedState];
-    if (inPlace === undefined || this.#options.expired?.() === true) return undefined;
+    if (typeof inPlace === 'string' || this.#options.expired?.() === true) return undefined;
     if (this.#epoch.memoizes && this.#hasRecurred) return undefined;
     const checks = {
       invariants: this.#epoch.evaluator.names.filter(
@@ -196,7 +205,7 @@ export class BlockMatcher {
       allowsEmptyObject: from.firstWildcard !== undefined,
     };
     const next = inPlace.advance(state, events, checks, () => this.#renewed(from).space);
-    if (next === undefined) return undefined;
+    if (next === undefined) return void (this.#obstacle = inPlace.reason);
     if (this.#sampled.size < maxSampledStates)
       this.#hasRecurred ||=
         getOrCreate(this.#sampled, (next.state as InPlaceState).key, () => from.position) <

@@ -1,7 +1,7 @@
 import type { EventList, TraceEvent } from '../trace.js';
 import { noPast, type Past } from './causal-order.js';
 import type { Checkpoint } from './checkpoint.js';
-import { blockEvents, maxExplainedEvents, maxUnstreamedEvents, windowEvents } from './sizes.js';
+import { blockEvents, maxExplainedEvents, maxKeptEvents, windowEvents } from './sizes.js';
 
 /** Compact storage for events that will probably not be needed again. */
 export interface EventArchive extends EventList {
@@ -49,7 +49,7 @@ export class History {
     else this.#blocks.push({ ...from, events: [...events] });
     this.head = to;
     const { position } = to.checkpoint;
-    if (position <= maxUnstreamedEvents) return;
+    if (position <= maxKeptEvents) return;
     while (position - (this.#blocks[1]?.checkpoint.position ?? position) >= windowEvents) this.#dropOldest();
   }
 

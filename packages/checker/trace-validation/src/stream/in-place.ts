@@ -11,7 +11,7 @@ import type { ExtendedSpace, StateSpace, TraceHeader } from '@synod/state-space/
 import { EvaluationError, InputError } from '@synod/tla';
 import { LazyParameters, LazyPatterns } from '../pattern/plain-values.js';
 import { readPattern } from '../pattern/read.js';
-import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
+import type { Failure, SafetyEvaluator } from '../safety/safety-evaluator.js';
 import { Binder, qualifyOperator } from '../search/bind.js';
 import { Matcher } from '../search/matcher.js';
 import type { TraceEvent } from '../trace.js';
@@ -35,6 +35,7 @@ export class InPlaceMatcher {
   entryCost = 0;
   readonly #engine: InPlaceEngine;
   readonly #binder: Binder;
+  readonly #checksIn: (space: StateSpace) => SafetyEvaluator;
   /** The number of events that it was offered. The other positions count the same. */
   #position = 0;
   #resumesAt = 0;
@@ -43,20 +44,16 @@ export class InPlaceMatcher {
   #auditCredit = 6 * eventsPerAudit;
   #nextAudit = 0;
 
-  /** Undefined if the run must stay on the ordinary engine. */
+  /** Returns the reason if the run must stay on the ordinary engine, which is empty if the user cannot change it. */
   static open(
     header: TraceHeader,
     space: ExtendedSpace,
     evaluator: SafetyEvaluator,
-  ): InPlaceMatcher | undefined {
+  ): InPlaceMatcher | string {
     const { format, hidden, repeatable = [], place } = header;
-    if (
-      format !== 'synod' ||
-      hidden.length + repeatable.length > 0 ||
-      evaluator.hasProperties ||
-      space.interpret
-    )
-      return undefined;
+    if (format !== 'synod' || space.interpret) return '';
+    if (hidden.length + repeatable.length > 0) return 'hidden or repeatable actions';
+    if (evaluator.hasMonitors) return 'a property other than []P or [][A]_v';
     const binder = new Binder(space, header);
     const operator = (logged: string): string | undefined => {
       const name = qualifyOperator(logged, space.operators ?? []);
@@ -64,13 +61,19 @@ export class InPlaceMatcher {
     };
     const names = { operator, action: (logged: string) => binder.action(logged, 'action', place).action };
     const engine = renewalOf(space).inPlace?.(names, (json) => readPattern(json, '', place));
-    return engine && new InPlaceMatcher(engine, binder);
+    return engine === undefined ? '' : new InPlaceMatcher(engine, binder, evaluator);
   }
 
-  private constructor(engine: InPlaceEngine, binder: Binder) {
+  private constructor(engine: InPlaceEngine, binder: Binder, evaluator: SafetyEvaluator) {
+    this.#checksIn = evaluator.detached();
     this.#engine = engine;
     this.#binder = binder;
     engine.credit = initialCredit;
+  }
+
+  /** Why it last gave up. Empty if it never has. */
+  get reason(): string {
+    return this.#engine.reason;
   }
 
   /**
@@ -139,7 +142,8 @@ export class InPlaceMatcher {
     checks: InPlaceChecks,
   ): void {
     const { load } = renewalOf(space);
-    const invariants = space.invariants?.filter(({ name }) => checks.invariants.includes(name)) ?? [];
+    const evaluator = this.#checksIn(space);
+    const isChecked = ({ name }: Failure): boolean => checks.invariants.includes(name);
     // A derived operator can take long to evaluate afresh. Without it, an event may have several successors.
     const skipsDerived =
       !isStressTest &&
@@ -157,7 +161,7 @@ export class InPlaceMatcher {
         const successors = [...matcher.directly(kind, state)];
         if (skipsDerived && successors.length > 1) return;
         const next = successors[0] as number;
-        agrees = successors.length === 1 && invariants.every(({ holds }) => holds(next));
+        agrees = successors.length === 1 && !evaluator.failuresOn(state, next).some(isChecked);
         state = next;
       }
       if (agrees && state === load({ state: to })) return;

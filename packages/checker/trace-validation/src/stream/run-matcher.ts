@@ -27,8 +27,9 @@ import {
   blockEvents,
   lookaheadEvents,
   maxExplainedEvents,
-  maxUnstreamedEvents,
+  maxKeptEvents,
   maxWaitingEvents,
+  maxWholeEvents,
   windowEvents,
 } from './sizes.js';
 
@@ -62,6 +63,8 @@ export class RunMatcher {
   protected readonly queue: TraceEvent[] = [];
   /** Unmatched events before the queue, once no order of them was found. */
   protected readonly unmatched: EventArchive;
+  /** All events of a totally ordered run that is not followed, while a report on a problem would list them. */
+  protected kept: TraceEvent[] | undefined;
   protected firstGap: Place | undefined;
   /** Why the run is no longer validated as it is read. */
   #setback: string | undefined;
@@ -81,6 +84,7 @@ export class RunMatcher {
     this.unmatched = createArchive();
     this.#lineOrder = new LineOrderChecker(header);
     this.causal = header.order === 'total' ? undefined : new CausalBuffer(header);
+    this.kept = header.order === 'total' && request.isFollowed !== true ? [] : undefined;
     this.explainsAll = [showsStates, options.shrink, options.suggestHidden].includes(true);
     this.guarded(() => {
       this.failure = canStream(model) ? this.#open(model) : 'undecided';
@@ -99,7 +103,7 @@ export class RunMatcher {
 
   /** Names the formula that makes the run slow, if there is one. */
   get slowFormula(): string | undefined {
-    return this.#matcher?.scans.warnings(this.#position, this.request.options.expired?.())[0];
+    return this.#matcher?.slowFormula(this.#position, this.request.options.expired?.())[0];
   }
 
   /** Whether the specification has made a process wait, so that other logs should be read first. */
@@ -114,7 +118,7 @@ export class RunMatcher {
   }
 
   protected warnOfSetback(): string | undefined {
-    const setback = this.events > maxUnstreamedEvents ? this.#setback : undefined;
+    const setback = this.events > maxKeptEvents ? this.#setback : undefined;
     if (setback !== undefined) this.#warnOnce(setback);
     return setback;
   }
@@ -127,6 +131,8 @@ export class RunMatcher {
   /** Adds the next events. An error in one of them becomes the report. */
   push(events: readonly TraceEvent[]): void {
     this.events += events.length;
+    if (this.events > maxKeptEvents) this.kept = undefined;
+    this.kept?.push(...events);
     this.#activity.add(events);
     this.guarded(() => {
       // The queue is kept short, because removing from its front moves the rest.
@@ -141,6 +147,12 @@ export class RunMatcher {
 
   get #position(): number {
     return this.search?.history.head.checkpoint.position ?? 0;
+  }
+
+  /** Whether further blocks would be wasted, unless the run turns out to be too long to keep. */
+  get #needsWholeRun(): boolean {
+    const hasFinding = this.search?.history.head.checkpoint.findings.failedNames.size !== 0;
+    return this.kept !== undefined && (hasFinding || this.request.showsStates === true);
   }
 
   #open(model: Model<Vocabulary>): BlockFailure | undefined {
@@ -177,7 +189,7 @@ export class RunMatcher {
     for (const event of events) this.#lineOrder.add(event);
     if (this.failure === 'rejected') {
       this.#matcher?.checkNames(events);
-      const limit = this.explainsAll ? maxExplainedEvents : maxUnstreamedEvents;
+      const limit = this.explainsAll ? maxExplainedEvents : maxKeptEvents;
       if (queue.length >= Math.max(blockEvents + windowEvents, limit - this.#position)) return;
     }
     if (causal === undefined) queue.push(...events);
@@ -187,7 +199,7 @@ export class RunMatcher {
         this.#stopStreaming(events[0], 'its timestamps are truncated to milliseconds');
       this.firstGap ??= events.find(({ midRun }) => midRun)?.place;
       for (const event of events) causal.add(event, queue);
-      if (causal.size > maxUnstreamedEvents) causal.release(queue, log.header.loggedClocks);
+      if (causal.size > maxKeptEvents) causal.release(queue, log.header.loggedClocks);
     }
     if (causal === undefined) return this.match(isFollowed === true ? 0 : blockEvents + lookaheadEvents);
     if (causal.size > maxWaitingEvents)
@@ -204,8 +216,8 @@ export class RunMatcher {
     const { log, options, isFollowed = false } = this.request;
     const { search, queue } = this;
     if (search === undefined) return;
-    search.matcher.isLong = !isFollowed || this.events > maxUnstreamedEvents;
-    while (this.failure === undefined && queue.length > reserve) {
+    search.matcher.isLong = !isFollowed || this.events > maxWholeEvents(log.header);
+    while (this.failure === undefined && queue.length > reserve && !this.#needsWholeRun) {
       if (this.causal === undefined) {
         const failure = search.takeInOrder(queue, isFollowed);
         if (failure === 'undecided')

@@ -11,7 +11,7 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { type Checkpoint, violationOf } from './checkpoint.js';
 import { History } from './history.js';
 import { RunMatcher } from './run-matcher.js';
-import { maxExplainedEvents, maxUnstreamedEvents } from './sizes.js';
+import { maxExplainedEvents, maxKeptEvents, maxWholeEvents } from './sizes.js';
 import { reportError, reportWindow, type StreamedRun } from './window-report.js';
 
 /** What the reader of a long or growing run uses. */
@@ -50,12 +50,16 @@ export class RunValidator extends RunMatcher {
   finish(options: ReportOptions = this.request.options): StreamedRun {
     const { log } = this.request;
     this.causal?.release(this.queue, log.header.loggedClocks);
-    if (this.events > maxUnstreamedEvents && this.failure === undefined) this.guarded(() => this.match(0));
+    if (this.events > maxWholeEvents(log.header) && this.failure === undefined)
+      this.guarded(() => this.match(0));
     const setback = this.warnOfSetback();
     const run = this.#report([...this.queue, ...(this.causal?.waiting ?? [])], options);
     const isAtLimit = run.result instanceof InputError && run.result.code === 'limit';
-    const notes = [this.slowFormula, isAtLimit && this.request.onWarning === undefined ? setback : undefined];
-    const warnings = [...new Set([...run.report.warnings, ...notes.filter((note) => note !== undefined)])];
+    const { slowFormula } = this;
+    const notes = [slowFormula, isAtLimit && this.request.onWarning === undefined ? setback : undefined];
+    // The matcher's warning says more than the report's on the same formula.
+    const others = run.report.warnings.filter((warning) => slowFormula?.startsWith(warning) !== true);
+    const warnings = [...new Set([...others, ...notes.filter((note) => note !== undefined)])];
     return {
       ...run,
       report: { ...run.report, warnings, seconds: (performance.now() - this.#started) / 1000 },
@@ -64,13 +68,12 @@ export class RunValidator extends RunMatcher {
 
   #report(unmatched: readonly TraceEvent[], options: ReportOptions): StreamedRun {
     const { model, files, showsStates } = this.request;
-    if (this.failure instanceof InputError) return reportError(this.request, this.events, this.failure);
+    const { failure, kept } = this;
+    if (failure instanceof InputError && (kept === undefined || options.expired?.() === true))
+      return reportError(this.request, this.events, failure);
     const history = this.search?.history;
-    // Whether a check may be violated depends on the order that is found, so it should be that of a short run.
-    const isDoubtful = this.causal !== undefined && history?.head.checkpoint.findings.failedNames.size !== 0;
-    const maxKeptEvents = showsStates === true || isDoubtful ? maxExplainedEvents : maxUnstreamedEvents;
-    const isMatched = unmatched.length + this.unmatched.length === 0;
-    if (history && isMatched && this.events > maxKeptEvents) {
+    const isMatched = !(failure instanceof InputError) && unmatched.length + this.unmatched.length === 0;
+    if (history && isMatched && this.events > this.#maxReportedEvents(history)) {
       const { checkpoint } = history.head;
       return this.#reportWindow(
         showsStates === true ? checkpoint : this.search?.matcher.withoutState(checkpoint),
@@ -78,6 +81,7 @@ export class RunValidator extends RunMatcher {
         options,
       );
     }
+    if (kept !== undefined) return reportRun(traceOf(this.request.log, kept), model, files, options);
     const stored = history && !isMatched ? this.#reportStored(history, options) : undefined;
     if (stored !== undefined) return stored;
     const { checkpoint, events: matched = [] } = history?.all() ?? {};
@@ -98,10 +102,19 @@ export class RunValidator extends RunMatcher {
     return prefix.report.verdict === 'diverges' ? prefix : run;
   }
 
+  /** The length up to which a run that has matched is validated again for its report. */
+  #maxReportedEvents({ head }: History): number {
+    const { log, showsStates } = this.request;
+    const isClean = head.checkpoint.findings.failedNames.size === 0;
+    // Whether a check may be violated depends on the order that is found, so it should be that of a short run.
+    if (showsStates === true || (!isClean && this.causal !== undefined)) return maxExplainedEvents;
+    return isClean ? maxWholeEvents(log.header) : maxKeptEvents;
+  }
+
   /** Searches a long, partially ordered run in its archive. Undefined if the report needs all events in memory. */
   #reportStored(history: History, options: ReportOptions): StreamedRun | undefined {
     const { log, model, files } = this.request;
-    const needsEvents = this.explainsAll || log.header.byTime === true || this.events <= maxUnstreamedEvents;
+    const needsEvents = this.explainsAll || log.header.byTime === true || this.events <= maxKeptEvents;
     if (this.causal?.size !== 0 || needsEvents) return undefined;
     const events = history.followedBy(this.unmatched, [...this.queue]);
     const all = once(() =>

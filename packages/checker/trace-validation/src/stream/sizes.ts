@@ -1,4 +1,5 @@
 import { isStressTest } from '@synod/state-space/core/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
 
 /**
  * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
@@ -7,14 +8,19 @@ import { isStressTest } from '@synod/state-space/core/internal';
 export const maxListedEvents = 10_000;
 export const contextEvents = 1000;
 
-/** A run with no more events is kept whole, because its report lists them all. */
-export const maxUnstreamedEvents: number = isStressTest ? 4 : maxListedEvents;
+/** A run with no more events keeps them all, because its report lists them if it fails. */
+export const maxKeptEvents: number = isStressTest ? 4 : maxListedEvents;
 
 /** The number of events that are kept on each side of a divergence. */
 export const windowEvents: number = isStressTest ? 3 : contextEvents;
 
 /** The number of events between checkpoints. */
 export const blockEvents: number = isStressTest ? 3 : 250;
+
+/** The length up to which a run is matched whole. The order that a search of concurrent events finds shows in reports. */
+export function maxWholeEvents({ order }: Pick<TraceHeader, 'order'>): number {
+  return order === 'total' ? blockEvents : maxKeptEvents;
+}
 
 /** The number of later events that guide a guess of the hidden steps. */
 export const lookaheadEvents: number = isStressTest ? 1 : 32;

@@ -9,7 +9,7 @@ import type { PartiallyOrderedEvents } from '../search/partial/partial-order-suc
 import type { MaximalCut } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { anyFailure } from './checkpoint.js';
-import { contextEvents, maxUnstreamedEvents } from './sizes.js';
+import { contextEvents, maxKeptEvents } from './sizes.js';
 
 /** Reads the archive once. Beyond the first kinds, the event at position `i` has the kind `~i`, which is bound on demand. */
 export function bindStoredRun(
@@ -43,7 +43,7 @@ export function bindStoredRun(
       hasWildcard = true;
     }
     if (isRepeat(resolved, () => event)) repeats.add(position);
-    const plain = binder.kinds.length < maxUnstreamedEvents ? binder.kind(event) : ~position;
+    const plain = binder.kinds.length < maxKeptEvents ? binder.kind(event) : ~position;
     const kind = plain >= 0 && repeats.has(position) ? asRepeat(plain, () => event) : plain;
     kinds[process]?.push(kind);
     accesses?.add(process, kind);

@@ -165,7 +165,7 @@ export class Translator {
           of(f.function),
         );
       default:
-        return fail(f.op);
+        return fail(`${f.op} at ${f.span.file}:${f.span.line}`);
     }
   }
 
