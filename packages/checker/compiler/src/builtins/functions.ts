@@ -2,6 +2,7 @@ import { EvaluationError } from '@synod/tla';
 import { type Operations, predicate, pure } from '../builtins/operation.js';
 import { domainRemedy, fieldRemedy, typeRemedy, updateRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
+import { isBag } from '../trees/bags.js';
 import { fromTree } from '../trees/store.js';
 import { spliceTree, treeItem } from '../trees/tree.js';
 import { treeAppend, treeConcat, treeMerge, treeSubsequence, unlessFailing } from '../trees/updates.js';
@@ -230,10 +231,9 @@ export const functionOperations: Operations = {
     const pairs = items.map((value, index) => [value, shape.domain[index] as ConcreteValue] as const);
     return functionOf(new Map(pairs.toReversed()), span);
   }),
-  // A bag maps each of its elements to a positive count.
   IsABag: predicate.unary((value, span) => {
     const f = forceFunction(value, span);
-    return isFunction(f) && scanItems(f, span).every((count) => typeof count === 'number' && count > 0);
+    return isFunction(f) && isBag(f, span);
   }),
   Seq: pure.unary((base, span) => {
     const set = requireSet('Seq', base, span);

@@ -9,6 +9,7 @@ import {
   localUse,
   newLocal,
 } from '../ir/formula.js';
+import { libraryOperatorOf } from '../ir/library-operators.js';
 import { readsTlcGet } from '../lower/tlc-get.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { maxKeys } from '../values/result-cache.js';
@@ -182,9 +183,26 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
  */
 function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
   const { name, body } = definition;
+  const shortcut = shortcutCode(w, definition);
+  if (shortcut !== undefined) {
+    const result = w.temporary(shortcut);
+    w.push(`if (${result} !== undefined) return ${result};`);
+  }
   if (!w.analysis.isEvaluatedOnce(definition) || !w.analysis.hasEffects(body))
     return countedBody(w, definition);
   return w.call('withSeed', String(hashOfKey(name)), w.thunk(body));
+}
+
+/** The code yields undefined where it does not apply, so all errors are those of the definition. */
+function shortcutCode(w: CodeWriter, definition: Definition): string | undefined {
+  const operator = w.memo ? libraryOperatorOf(definition) : undefined;
+  const { parameters, body } = definition;
+  const operand = (index: number): Formula => localUse(parameters[index] as Local, body.span);
+  if (operator === 'Max' || operator === 'Min')
+    return w.call('extremeOfAny', w.value(operand(0)), String(operator === 'Max'), body.span);
+  if (!w.isIncremental || (operator !== 'addCopies' && operator !== 'removeCopies')) return undefined;
+  const sign = operator === 'addCopies' ? '1' : '-1';
+  return w.call('treeWithCopies', w.value(operand(0)), w.thunk(operand(1)), sign, body.span);
 }
 
 function countedBody(w: CodeWriter, definition: Definition): string {

@@ -25,7 +25,8 @@ import { IncrementalLoop, isLargeSet } from '../incremental/loop.js';
 import { extremeOf } from '../incremental/reads.js';
 import { incrementalSetOperation } from '../incremental/set-operations.js';
 import type { Span } from '../parse/syntax.js';
-import { patchedFunction } from '../trees/updates.js';
+import { treeWithCopies } from '../trees/bags.js';
+import { patchedFunction, unlessFailing } from '../trees/updates.js';
 import { withContext } from '../values/context.js';
 import { toTla } from '../values/convert.js';
 import { fail, rejectValues } from '../values/errors.js';
@@ -115,6 +116,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   sizeOf,
   sortedSet,
   toTla,
+  treeWithCopies,
   tupleOf,
   updatable,
   withItem,
@@ -138,6 +140,8 @@ export const runtime: Readonly<Record<string, unknown>> = {
   incrementalSetOperation,
   isLargeSet,
   extremeOf,
+  extremeOfAny: (set: Value, isLargest: boolean, span: Span) =>
+    unlessFailing(() => extremeOf(concrete(set, span), isLargest)),
   requireIterable,
   keyOf,
   ResultCache,

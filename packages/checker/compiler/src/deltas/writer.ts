@@ -4,16 +4,8 @@ import { declareLocal } from '../codegen/definitions.js';
 import { createWriter } from '../codegen/formula.js';
 import { expandFunctionType } from '../codegen/memo.js';
 import { arrayCode, asBoolean, asConcrete, CodeWriter, type Render } from '../codegen/writer.js';
-import { reachable } from '../ir/analysis.js';
-import {
-  builtin,
-  type Formula,
-  type FormulaBound,
-  isLibrary,
-  localUse,
-  newLocal,
-  splitBounds,
-} from '../ir/formula.js';
+import { builtin, type Formula, type FormulaBound, localUse, newLocal, splitBounds } from '../ir/formula.js';
+import { libraryOperatorOf } from '../ir/library-operators.js';
 import type { Lowered } from '../ir/model.js';
 
 type Write = CodeWriter['write'];
@@ -118,21 +110,9 @@ function named(w: CodeWriter, formula: Formula): Formula {
   return localUse(local, formula.span);
 }
 
-const bagOperators: ReadonlyMap<string | undefined, string> = new Map([
-  ['\\oplus', 'addCopies'],
-  ['(+)', 'addCopies'],
-  ['\\ominus', 'removeCopies'],
-  ['(-)', 'removeCopies'],
-  ['BagCardinality', 'countCopies'],
-]);
-
-/** Only the bundled definitions are known, so none that they use may be the user's or be overridden. */
 function writeBagOperator(w: CodeWriter, formula: Formula<'call'>, writePlain: Write): string | undefined {
-  const { definition } = formula;
-  const shortcut = bagOperators.get(definition.name.split('!').at(-1));
-  if (shortcut === undefined || !isLibrary(definition) || definition.body.span.file !== 'Bags.tla')
-    return undefined;
-  if (![...reachable([definition])].every((used) => used.inner || isLibrary(used))) return undefined;
+  const shortcut = libraryOperatorOf(formula.definition);
+  if (shortcut === undefined || shortcut === 'Max' || shortcut === 'Min') return undefined;
   const body = w.body((inner) => {
     const operands = formula.arguments.map((operand) => named(inner, operand));
     const original = writePlain(inner, { ...formula, arguments: operands }, asConcrete);

@@ -1,6 +1,8 @@
 /** Has the action `Step(i)` on x, and the invariant `Inv`. The variable n is the last step. */
 export function growingModel(init: string, action: string, invariant: string): string {
-  return String.raw`VARIABLES x, n
+  return String.raw`INSTANCE Bags
+Ext == INSTANCE FiniteSetsExt
+VARIABLES x, n
 Range(f) == {f[k] : k \in DOMAIN f}
 Max(S) == CHOOSE a \in S : \A b \in S : b <= a
 IsSorted(s) == \A k \in 1..(Len(s) - 1) : s[k] <= s[k + 1]
@@ -27,6 +29,9 @@ export const cases = String.raw`{} ; i \notin x /\ x' = (x \cup {i, -i}) \ {1 - 
 {} ; ${send} /\ ~\E m \in x : m.acc = i % 3 /\ m.bal = i ; x \subseteq [acc : 0..2, bal : 1..n]
 {} ; ${send} /\ \A m \in x : m.acc = 7 \/ m.bal # i ; (CHOOSE m \in x : m.bal = n).acc = n % 3
 {0} ; i > Max(x) /\ x' = x \cup {i} ; Max(x) = n
+{0} ; i > Ext!Max(x) /\ x' = x \cup {i, -i} ; Ext!Min(x) = -n
+<<>> ; x' = (x (+) SetToBag({[id |-> i]})) (-) SetToBag({[id |-> i - 300]}) ; IsABag(x) /\ BagIn([id |-> n], x)
+<<>> ; x' = ((i :> 2) (+) x) (-) ((i \div 2) :> 1) ; CopiesIn(n, x) > 0
 {} ; ${send} ; \A a, b \in x : a.bal = b.bal => a = b
 {} ; ${send} ; \A a, b \in x : a # b => a.bal # b.bal
 {} ; ${send} ; \A a \in x : \E b \in x : b.bal = (a.bal + 1) \div 2

@@ -1,6 +1,7 @@
 // Translates formulas to terms. A term evaluates at least what the ordinary engine would, so it meets the same errors.
 import { getOrCompute } from '../../cache.js';
 import { type Definition, type Formula, type FormulaBound, splitBounds } from '../../ir/formula.js';
+import { libraryOperatorOf } from '../../ir/library-operators.js';
 import { expandUnchanged } from '../../ir/substitute.js';
 import type { Name } from '../../ir/traverse.js';
 import type { Lowering } from '../../lower/environment.js';
@@ -14,7 +15,7 @@ import { functions, hasForm, product } from '../values/lazy-sets.js';
 import { filter, setOf, unionOfAll, unionOfEach } from '../values/sets.js';
 import { apply } from '../values/tables.js';
 import { enumerated, Fields, type Shape, tuple, universe, type Value } from '../values/values.js';
-import { chooseTerm, existsTerm, functionTerm } from './idioms.js';
+import { chooseTerm, existsTerm, functionTerm, libraryTerms } from './idioms.js';
 import { and, asTest, asValue, defined, not, or } from './logic.js';
 import { operatorTerm } from './operators.js';
 import { bind, call, fail, lambda, literal, newName, share, type Term, term } from './terms.js';
@@ -290,6 +291,9 @@ export class Translator {
         scope,
         [],
       );
+    const operator = libraryOperatorOf(definition);
+    const shortcut = operator && libraryTerms[operator];
+    if (shortcut !== undefined) return shortcut(...parts.map((part) => this.term(part, scope)));
     if (!facts.isRecursive(definition)) return this.term(body, extended(scope, parameters, args));
     // The arguments of a recursion are evaluated at once, in the state of its first call.
     const [self, names] = [newName(), parameters.map(() => newName('parameter'))];

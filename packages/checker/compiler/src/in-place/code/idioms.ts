@@ -1,6 +1,8 @@
 // Loops that have a quicker equivalent.
+import type { LibraryOperator } from '../../ir/library-operators.js';
 import { extreme } from '../loops/indexes.js';
 import { choose, exists, image, least } from '../loops/scans.js';
+import { withCopies, withElements } from '../values/bags.js';
 import { equal, isIn } from '../values/compare.js';
 import { functionOn, patch } from '../values/functions.js';
 import { difference, setOf } from '../values/sets.js';
@@ -8,6 +10,22 @@ import { apply } from '../values/tables.js';
 import { domain } from '../values/values.js';
 import { and, asValue, defined, less, negate, not } from './logic.js';
 import { bind, call, literal, operands, rewriter, share, type Term, term } from './terms.js';
+
+export const libraryTerms: Readonly<Partial<Record<LibraryOperator, (...args: Term[]) => Term>>> = {
+  Max: (set) => call(extreme, set, literal(true)),
+  Min: (set) => call(extreme, set, literal(false)),
+  addCopies: (left, right) => (isOfSet(left) ? copiesTerm(right, left, 1) : copiesTerm(left, right, 1)),
+  removeCopies: (left, right) => copiesTerm(left, right, -1),
+};
+
+/** Recognizes `SetToBag(S)`. Its table would cost more than the update that it describes. */
+const isOfSet = ({ op, args }: Term): boolean => op === functionOn && args[1]?.args[0] === literal(1);
+
+function copiesTerm(bag: Term, other: Term, sign: 1 | -1): Term {
+  return isOfSet(other)
+    ? call(withElements, bag, operands(other)[0], literal(sign))
+    : call(withCopies, bag, other, literal(sign));
+}
 
 /** Recognizes `\E x \in S \ {a} : P`, so that an index on S serves. */
 export function existsTerm(set: Term, test: Term): Term {

@@ -3,9 +3,10 @@ import { EvaluationError, InputError } from '@synod/tla';
 import { operations } from '../../builtins/table.js';
 import { unknownSpan } from '../../values/errors.js';
 import { type Value as Interned, isLazy } from '../../values/types.js';
+import { isBag } from '../values/bags.js';
 import { charge, giveUp } from '../values/budget.js';
 import { sorted } from '../values/canonical.js';
-import { certain, equal, isIn, isSubset, valuesIn } from '../values/compare.js';
+import { certain, equal, isIn, isSubset } from '../values/compare.js';
 import { importer, intern } from '../values/convert.js';
 import {
   append,
@@ -20,7 +21,6 @@ import {
 } from '../values/functions.js';
 import {
   booleans,
-  counts,
   functions,
   hasForm,
   integers,
@@ -33,7 +33,6 @@ import {
 import { difference, intersection, interval, union } from '../values/sets.js';
 import { apply, newTable } from '../values/tables.js';
 import {
-  asFunction,
   asSet,
   boolean,
   domain,
@@ -101,7 +100,7 @@ const builders: Readonly<Record<string, (...args: Term[]) => Term>> = {
     if (f.op === pair) return call(extend, g, ...f.args, literal(true));
     return g.op === pair ? call(extend, f, ...g.args, literal(false)) : call(merge, f, g);
   },
-  IsABag: on((f: Operand) => certain(valuesIn(asFunction(f), counts))),
+  IsABag: on(isBag),
   Len: on(length),
   Append: onValues(append),
   Head: (s) => call(apply, call(asSequence, s), literal(1)),

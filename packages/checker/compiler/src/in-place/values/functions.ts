@@ -30,7 +30,7 @@ export function functionOn(set: Operand, at: (argument: Value, index: number) =>
   return isFlat ? new Fields((set.shape ??= shapeOf(all)), items) : newTable(all, items, set);
 }
 
-function asTable(f: FunctionValue): Version<Value> {
+export function asTable(f: FunctionValue): Version<Value> {
   if (f instanceof Version) return f;
   const table = newTable(elements(domain(f)), f.items);
   table.isSequence = f instanceof Sequence;
