@@ -48,6 +48,11 @@ CHOOSE k \in DOMAIN f : \A j \in DOMAIN f : f[j] >= f[k]
 {x \in s : \E y \in <<t, IF d % 4 = 3 THEN 0 ELSE t>>[1 + (x % 2)] : x > 99 /\ y = x}
 {m \in msgs : \E n \in msgs : n.type = "b" /\ m.type = "b" /\ n.v = m.v /\ n.n > m.n}
 {m \in msgs : \E n \in msgs : n.n = m.n /\ m.n > d /\ n.n = m.v}
+{x \in s : \E i \in DOMAIN <<c, d, 3>> : <<c, d, 3>>[i] >= x}
+{x \in s : Cardinality({k \in DOMAIN f : f[k] < x}) > 1}
+{k \in DOMAIN logs[1] \cap DOMAIN logs[2] : SubSeq(logs[1], 1, k) = SubSeq(logs[2], 1, k)}
+[k \in DOMAIN q |-> SubSeq(q, 1 + (k \div 2), k)]
+[k \in 1..4 |-> SubSeq(q, k, k + 1)]
 {f[k] : k \in DOMAIN f} \cup s`.split('\n');
 
 /** Loops of actions. Their guards select few elements, so losing one would hide a second successor or an error. */

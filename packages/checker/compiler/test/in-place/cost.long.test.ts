@@ -51,3 +51,15 @@ Next == \E n \in 1..3, m \in msgs : Handle(n, m)`;
     state = run({ action: 'Handle', parameters: { n: 1 + (k % 3) } }, state);
   expect(inPlace.reason).toBe('');
 });
+
+it('finds the indexes that a quorum has reached without visiting the others', async () => {
+  const agreed = String.raw`{k \in 1..n : Cardinality({s \in DOMAIN x : x[s] >= k}) > 1}`;
+  const line = String.raw`<<0, 0, 0>> ; x' = [x EXCEPT ![1 + (i % 3)] = i] ; Cardinality(${agreed}) = n - 1`;
+  expect(await follow(line)).toBe('');
+});
+
+it('compares the prefixes of growing logs only where they are new', async () => {
+  const matching = String.raw`\A k \in (1..Len(x[1])) \cap (1..Len(x[2])) : SubSeq(x[1], 1, k) = SubSeq(x[2], 1, k)`;
+  const line = String.raw`<<<<>>, <<>>>> ; x' = [x EXCEPT ![1 + (i % 2)] = Append(@, Len(@))] ; ${matching}`;
+  expect(await follow(line)).toBe('');
+});

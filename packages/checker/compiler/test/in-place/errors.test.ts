@@ -27,3 +27,43 @@ Inv == ${invariant}`;
     expect(pair.counts).toMatchObject({ needless: 0, rejected: last === 'Text' ? 1 : 0 });
   }
 });
+
+it.each([
+  [String.raw`Cardinality((1..x) \cap (50..300))`, 'accepted'],
+  [String.raw`(150..300) \cap (1..x)`, 'accepted'],
+  [String.raw`"a" \in (1..x) \cap (50..300)`, 'rejected'],
+  [String.raw`"a" \in (1..x) \cap (300..400)`, 'rejected'],
+])('intersects long intervals as the ordinary engine does: %s', async (value, result) => {
+  const pair = await pairOf(
+    modelOf(`VARIABLE x\nInit == x = 200\nStep == x' = (${value})\nNext == Step`),
+    12,
+  );
+  pair.compare(
+    { action: 'Step' },
+    orFailure(() => pair.plain.successors('Step', [])[0]),
+    value,
+  );
+  expect(pair.counts).toMatchObject({ [result]: 1 });
+});
+
+// A view of SubSeq ignores appended items, and must ignore nothing else.
+it.each([
+  String.raw`[x EXCEPT ![3] = 0]`,
+  String.raw`SubSeq(x, 1, 2) \o <<0>> \o SubSeq(x, 4, Len(x))`,
+  'SubSeq(x, 1, 10)',
+  'Append(Tail(x), 0)',
+])('notices that a prefix changes: %s', async (changed) => {
+  const units = String.raw`VARIABLE x
+Init == x = [k \in 1..30 |-> k]
+Grow == x' = Append(x, 1)
+Change == x' = ${changed}
+Next == Grow \/ Change
+Inv == \A k \in 3..20 : SubSeq(x, 3, k) = [j \in 1..(k - 2) |-> j + 2]`;
+  const pair = await pairOf(modelOf(units, 'INVARIANT Inv'), 12);
+  for (const action of ['Grow', 'Grow', 'Grow', 'Grow', 'Change']) {
+    const to = pair.plain.successors(action, [])[0] as Int32Array;
+    const holds = orFailure(() => pair.plain.engine.invariants[0]?.holds(to, 0));
+    pair.moveTo(to, pair.compare({ action }, holds ? to : undefined, action));
+  }
+  expect(pair.counts).toEqual({ accepted: 4, needless: 0, rejected: 1 });
+});

@@ -1,20 +1,22 @@
 // Rewrites the body of a loop for a view. Its loop-invariant parts become inputs, and it can reach them only through
 // watches, so no read goes unrecorded: one that has no rule here counts as a read of the whole value.
 import { getOrCompute } from '../../cache.js';
-import { lookUp } from '../loops/indexes.js';
+import { type Condition, isInequality, lookUp } from '../loops/indexes.js';
 import { outputs } from '../loops/sites.js';
 import {
+  hasLargeValue,
   inputAt,
   readCompared,
   readEntry,
   readImage,
   readMember,
   readRows,
+  readSliced,
   readWhole,
 } from '../loops/watches.js';
 import { attempt } from '../values/budget.js';
 import { equal, has, isIn } from '../values/compare.js';
-import { length } from '../values/functions.js';
+import { length, subsequence } from '../values/functions.js';
 import { integers } from '../values/lazy-sets.js';
 import { apply } from '../values/tables.js';
 import { asFunction, asSet, domain, isLazy, Lazy, type SetValue } from '../values/values.js';
@@ -78,16 +80,25 @@ export function track(
       read(set),
     );
   };
+  /** Without a key, any change of a table affects all of a join's readers. A scan watches each entry for itself. */
+  const candidates = (set: Term, lookup: Lookup): Term => {
+    const conditions = lookup.conditions.datum as readonly Condition[];
+    if (lookup.table === undefined || !conditions.every(({ relation }) => isInequality(relation)))
+      return joined(set, lookup);
+    return call('if', call(hasLargeValue, watch(lookup.table)), joined(set, lookup), read(set));
+  };
   const read = rewriter((part): Term | undefined => {
     const [first, second] = operands(part);
     if (part.free.size === 0) return part;
     if (isPath(part)) return call(readWhole, instance, watch(part));
     if (part.op === isIn && isPath(second)) return call(readMember, instance, watch(second), read(first));
+    if (part.op === subsequence && isPath(first))
+      return call(subsequence, call(readSliced, instance, watch(first)), ...part.args.slice(1).map(read));
     if ((part.op === equal || part.op === less) && part.args.some(isPath))
       return compared(part, part.args.findIndex(part.args.some(isInput) ? isInput : isPath));
     const lookup = outputs.get(part.op) === 'selection' ? lookupOf(second, compile) : undefined;
     return lookup && isPath(lookup.table ?? first)
-      ? call(part.op, joined(first, lookup), read(second))
+      ? call(part.op, candidates(first, lookup), read(second))
       : undefined;
   });
   const body = read(operands(at)[0]);

@@ -12,6 +12,7 @@ import {
   isSet,
   Lazy,
   type Operand,
+  Sequence,
   type Value,
 } from '../values/values.js';
 import { type Key, Type } from '../values/versions.js';
@@ -81,6 +82,8 @@ export class Watch {
   value: Operand;
   /** The elements that have used all of it. */
   readonly whole: Value[] = [];
+  /** The elements that have used a SubSeq of it, which appending does not change. */
+  readonly sliced: Value[] = [];
   /** By the argument that a function was applied to, the value that a set was asked for, or that a scalar was compared with. */
   keyed: Readers | undefined;
   /** Covers the values that a set lacked, or that a scalar was compared with. A new element or scalar must fit. */
@@ -106,6 +109,7 @@ export class Watch {
     this.value = after;
     if (this.whole.length > 0 && (isLazy(before) || isLazy(after) || !same(before as Value, after as Value)))
       while (this.whole.length > 0) stale.push(this.whole.pop() as Value);
+    if (this.sliced.length > 0 && !isAppended(before, after)) this.#takeSliced(stale);
     if ((this.keyed ?? this.entries ?? this.images ?? this.joins) === undefined) return;
     if (typeof before !== 'object' && typeof after !== 'object') this.#move(before, after, stale);
     else if ((isSet(before) && isSet(after)) || (isFunction(before) && isFunction(after))) {
@@ -118,12 +122,17 @@ export class Watch {
   /** Adds all its readers, and forgets them. */
   clear(stale: Value[]): void {
     while (this.whole.length > 0) stale.push(this.whole.pop() as Value);
+    this.#takeSliced(stale);
     this.keyed?.takeAll(stale);
     this.joins?.forEach(({ readers }) => readers.takeAll(stale));
     for (const parts of [this.entries, this.images]) {
       parts?.forEach((watch) => watch.clear(stale));
       parts?.clear();
     }
+  }
+
+  #takeSliced(stale: Value[]): void {
+    while (this.sliced.length > 0) stale.push(this.sliced.pop() as Value);
   }
 
   #move(before: Key, after: Key, stale: Value[]): void {
@@ -147,15 +156,28 @@ export class Watch {
   }
 }
 
+const isAppended = (a: Operand, b: Operand): boolean =>
+  a instanceof Sequence &&
+  b instanceof Sequence &&
+  a.buffer === b.buffer &&
+  a.start === b.start &&
+  a.size <= b.size;
+
 /** A value that is not a watch needs no further records: the instance already depends on all of it. */
 type Watched = Watch | Operand;
 
 export const inputAt = ({ inputs }: Instance, index: number): Watch =>
   inputs[index] ?? giveUp('an input has no value');
 const peek = (source: Watched): Operand => (source instanceof Watch ? source.value : source);
+export const hasLargeValue = (source: Watched): boolean => isLarge(peek(source));
 
 export function readWhole({ element }: Instance, source: Watched): Operand {
   if (source instanceof Watch && source.whole.at(-1) !== element) source.whole.push(element);
+  return peek(source);
+}
+
+export function readSliced({ element }: Instance, source: Watched): Operand {
+  if (source instanceof Watch && source.sliced.at(-1) !== element) source.sliced.push(element);
   return peek(source);
 }
 

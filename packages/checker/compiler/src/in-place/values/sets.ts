@@ -1,3 +1,4 @@
+import { maxEnumeratedSize } from '../../values/primitives.js';
 import { giveUp } from './budget.js';
 import { both, certain, has, isIn, listHas, same } from './compare.js';
 import { newTable, put } from './tables.js';
@@ -119,8 +120,18 @@ export function difference(a: Operand, b: Operand): SetValue | Lazy {
   return removesFew ? elements(b).reduce<SetValue>(remove, a) : filter(a, (element) => !isIn(element, b));
 }
 
+/** Undefined if it is empty or huge: the ordinary engine's result then fails where an interval does not. */
+function overlap(a: Operand, b: Operand): Interval | undefined {
+  if (!(a instanceof Interval && b instanceof Interval)) return undefined;
+  const low = Math.max(a.low, b.low);
+  const size = Math.min(a.low + a.size, b.low + b.size) - low;
+  return size > 0 && Math.max(a.size, b.size) <= maxEnumeratedSize
+    ? new Interval(low, size, true)
+    : undefined;
+}
+
 export function intersection(a: Operand, b: Operand): SetValue | Lazy {
-  if (isLazy(a) && isLazy(b)) giveUp('two lazy sets');
+  if (isLazy(a) && isLazy(b)) return overlap(a, b) ?? giveUp('two lazy sets');
   const scansRight = (asSet(b).size < asSet(a).size && !isLazy(b)) || isLazy(a);
   return scansRight ? filter(b, (element) => isIn(element, a)) : filter(a, (element) => isIn(element, b));
 }
