@@ -32,6 +32,8 @@ interface Options {
   readonly only: readonly Group[];
   readonly rows?: RegExp;
   readonly scale: number;
+  readonly release?: string;
+  readonly public?: string;
   readonly runs: number;
   readonly large: boolean;
   readonly json?: string;
@@ -74,6 +76,10 @@ const program = new Command('bench')
     (text) => new RegExp(text),
   )
   .option('--scale <factor>', 'multiply the length of the long traces of validate and raft', parseScale, 1)
+  .option('--release <clone>', 'a built clone of 1.5.0, for lengths and public (default: build one)', (dir) =>
+    resolve(dir),
+  )
+  .option('--public <dir>', 'the clones that hold the specifications of public', (dir) => resolve(dir))
   .addOption(new Option('--runs <n>', 'number of runs of each variant').argParser(parseRunCount).default(3))
   .option('--no-large', 'skip the 4-ballot model, which takes TLC minutes')
   .option('--json <file>', 'also write the results as JSON')
@@ -101,12 +107,14 @@ try {
 }
 
 /** Returns the exit code: 1 if a benchmark misses its performance goal. */
-async function bench({ only, rows, scale, runs, large, json, write }: Options): Promise<number> {
+async function bench(options: Options): Promise<number> {
+  const { only, rows, scale, runs, large, json, write } = options;
+  const dirs = { releaseDir: options.release, publicDir: options.public };
   const tlc = await findTlc({ log: logProgress });
   const machine = currentMachine();
   const results = await withTempDir(tmpdir(), async (scratch, signal) => {
     const measured: BenchmarkResult[] = [];
-    const all = await createBenchmarks(only, { root, scratch, tlc, scale }, large);
+    const all = await createBenchmarks(only, { root, scratch, tlc, scale, ...dirs }, large);
     const selected = all.filter(({ id }) => rows?.test(id) ?? true);
     if (selected.length === 0)
       throw new Error(`--rows matches none of: ${all.map(({ id }) => id).join(', ')}`);

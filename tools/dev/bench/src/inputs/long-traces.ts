@@ -33,6 +33,8 @@ export interface Workload {
   readonly events: (below: Random) => Iterable<Event>;
   /** If given, these replace the parameters of the last event. */
   readonly lastParams?: object;
+  /** If given, this replaces the last event. */
+  readonly lastEvent?: Event;
 }
 
 const storeOf = (keys: number): Workload => ({
@@ -138,6 +140,11 @@ export function writeModel(
   return [...moduleOptions(module), '--cfg', cfg];
 }
 
+function asLast(event: Event, { lastEvent, lastParams }: Workload): Event {
+  if (lastParams === undefined) return lastEvent ?? event;
+  return { ...event, params: { ...event.params, ...lastParams } };
+}
+
 /** Writes the same trace on every call. */
 export function writeTrace(file: string, workload: Workload, events: number): void {
   const random = randomNumbers(1);
@@ -146,8 +153,7 @@ export function writeTrace(file: string, workload: Workload, events: number): vo
   let left = events;
   for (const event of workload.events((limit) => Math.floor(random() * limit))) {
     if (left-- === 0) break;
-    const line = left > 0 ? event : { ...event, params: { ...event.params, ...workload.lastParams } };
-    out.write(`${JSON.stringify(line)}\n`);
+    out.write(`${JSON.stringify(left > 0 ? event : asLast(event, workload))}\n`);
   }
   out.close();
 }

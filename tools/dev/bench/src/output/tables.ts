@@ -34,7 +34,7 @@ export function resultTable(results: readonly BenchmarkResult[]): string {
 /** Some goals are about CPU time, so their table has more columns. */
 function resultGrid(results: readonly BenchmarkResult[]): { head: Cells; rows: readonly ResultRow[] } {
   const hasCpu = results.some(({ benchmark }) =>
-    ['small', 'validate', 'concurrent'].includes(benchmark.group),
+    ['small', 'validate', 'lengths', 'public', 'concurrent'].includes(benchmark.group),
   );
   return {
     head: hasCpu ? [...headings, 'CPU (s)', 'Baseline CPU (s)', 'Baseline RSS'] : headings,
@@ -74,7 +74,7 @@ const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 export function resultMarkdown(results: readonly BenchmarkResult[]): string {
   const alone = { baseline: undefined, ratio: undefined };
   const shown = results.map((result) =>
-    result.benchmark.group === 'small' ? { ...result, ...alone } : result,
+    ['small', 'lengths', 'public'].includes(result.benchmark.group) ? { ...result, ...alone } : result,
   );
   const { head, rows } = resultGrid(shown);
   return markdownTable(
@@ -153,7 +153,8 @@ function goalText(goal: Goal, unit: NonNullable<Benchmark['amount']>['unit'] | u
     case 'cpu':
     case 'memory': {
       const memory = goal.maxPeakBytes === undefined ? '' : `, under ${goal.maxPeakBytes / 1e6} MB`;
-      return `at most ${goal.max} times the ${goal.type === 'cpu' ? 'CPU' : 'RSS'} of ${goal.of ?? 'the baseline'}${memory}`;
+      const longer = goal.longer === undefined ? '' : `, and no more than ${goal.longer}`;
+      return `at most ${goal.max} times the ${goal.type === 'cpu' ? 'CPU' : 'RSS'} of ${goal.of ?? 'the baseline'}${memory}${longer}`;
     }
     case 'duration':
       return `under ${goal.maxSeconds} s`;

@@ -6,6 +6,7 @@ import { writeLargeDot } from '../inputs/large-inputs.js';
 import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { concurrentBenchmarks } from './concurrent-runs.js';
 import { longTraceBenchmarks } from './long-traces.js';
+import { lengthBenchmarks, publicBenchmarks } from './paired-traces.js';
 import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import { reducerBenchmark } from './reducer.js';
@@ -39,6 +40,8 @@ export async function createBenchmarks(
         ...tlcBatchBenchmarks(bench),
         ...longTraceBenchmarks(bench),
       ]),
+    lengths: () => Promise.resolve(lengthBenchmarks(bench)),
+    public: () => Promise.resolve(publicBenchmarks(bench)),
     prove: () => Promise.resolve([proveBenchmark(bench)]),
     concurrent: () => Promise.resolve(concurrentBenchmarks(bench)),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),

@@ -36,6 +36,8 @@ export const groups = [
   'small',
   'read',
   'validate',
+  'lengths',
+  'public',
   'concurrent',
   'prove',
   'partition',
@@ -55,6 +57,8 @@ export type Goal =
       readonly type: 'cpu' | 'memory';
       readonly max: number;
       readonly of?: string;
+      /** An earlier row with a longer input, whose CPU time and peak RSS this one must not exceed either. */
+      readonly longer?: string;
       readonly maxPeakBytes?: number;
     }
   | { readonly type: 'duration'; readonly maxSeconds: number }
@@ -91,6 +95,10 @@ export interface BenchContext {
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
   /** Multiplies the length of the long traces. */
   readonly scale?: number;
+  /** A built clone of the release that `lengths` and `public` compare with. By default, it is built on first use. */
+  readonly releaseDir?: string | undefined;
+  /** The clones that hold the public specifications. */
+  readonly publicDir?: string | undefined;
 }
 
 /** Summarizes the runs of a benchmark and checks them against its goal. */
@@ -136,6 +144,8 @@ function isMet(
     case 'memory': {
       const field = goal.type === 'cpu' ? 'cpuSeconds' : 'peakBytes';
       const [own, reference] = [subject[field], referenceOf(goal.of)?.[field]];
+      const longer = goal.longer === undefined ? undefined : referenceOf(goal.longer);
+      if (longer !== undefined && exceeds(subject, longer)) return false;
       if (own === undefined || reference === undefined) return undefined;
       return own <= goal.max * reference && isWithin(subject.peakBytes, goal.maxPeakBytes);
     }
@@ -144,6 +154,14 @@ function isMet(
     case 'throughput':
       return (amount?.count ?? 0) / subject.seconds.median >= goal.min;
   }
+}
+
+/** Identical runs differ by about this factor. */
+const noise = 1.1;
+
+function exceeds(subject: VariantResult, other: VariantResult): boolean {
+  const fields = ['cpuSeconds', 'peakBytes'] as const;
+  return fields.some((field) => (subject[field] ?? 0) > noise * (other[field] ?? 0));
 }
 
 /** Whether the peak memory is below the limit. If there is a limit, an unmeasured peak fails. */
