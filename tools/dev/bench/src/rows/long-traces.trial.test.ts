@@ -31,9 +31,9 @@ it.each([
 });
 
 it.each([
-  ['bank-bad', 6, 100e6, true],
-  ['bank-bad', 7, 100e6, false],
-  ['bank-bad', 6, 300e6, false],
+  ['bank-bad', 5, 100e6, true],
+  ['bank-bad', 6, 100e6, false],
+  ['bank-bad', 5, 300e6, false],
   ['store10000-long', 15, 100e6, true],
   ['store10000-long', 16, 100e6, false],
   ['bank-huge', 50, 100e6, true],
