@@ -26,7 +26,7 @@ const faults: Record<string, readonly object[]> = {
   'several states': [{ action: 'Warm' }],
   'an empty object': [{ step: false, state: { cache: {} } }],
   'a false guard': [{ action: 'Sell', params: [40, 1] }],
-  'a wrong state': [{ action: 'Deliver', params: { k: 40 }, state: { sold: { '#set': [] } } }],
+  'a wrong state': [{ action: 'Deliver', params: [40, 1], state: { sold: { '#set': [] } } }],
   'a parameter outside its set': [{ action: 'Lose', params: [41] }],
   'an unknown action': [{ action: 'Steal' }],
   'an unknown action after a false guard': [{ action: 'Sell', params: [40, 1] }, { action: 'Steal' }],

@@ -157,7 +157,7 @@ it('the headlines of the README are those of the benchmarks (update them with vi
     speedup('consensus '),
     ...['With `--duration`', 'TLC 2.18'].map((search) => measured(/^All three$/, search)),
     measured(/^check, /, 'Time (s)'),
-    measured(/^\w+-long: /, 'Throughput per second'),
+    ...[/^(?:etcd|kvs|ewd998|lock): /, /^etcd: /].map((rows) => measured(rows, 'Throughput per second')),
     measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
   ];
   const text = read('README.md').replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
