@@ -1,9 +1,10 @@
 // A run of up to 10,000 events is matched in blocks, but its report must be that of validating it whole.
-import { renewalOf } from '@synod/state-space/core/internal';
-import { expect, it } from 'vitest';
+import { deadlineAt, renewalOf } from '@synod/state-space/core/internal';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { random } from '../../tla/fuzz/random.js';
 import { reportTrace } from '../src/run/check-trace.js';
 import { reportRun } from '../src/run/report-run.js';
+import { BlockMatcher } from '../src/stream/block-matcher.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
 const header = { trace: 1, spec: 'M' };
@@ -101,4 +102,24 @@ Next == Read
   expect(divergence?.prefixes[0]?.next).toMatchObject([
     { kind: 'observation', message: expect.stringContaining(message) },
   ]);
+});
+
+it('leaves most of a time limit to the search for a divergence', async () => {
+  const model = await modelOfText(text, 'INIT Init NEXT Next INVARIANT InStock');
+  const deliveries = Array.from({ length: 3000 }, () => ({ action: 'Deliver', params: [1, 1] }));
+  const trace = traceOfLines(header, [...deliveries, { action: 'Lose', params: [41] }]);
+  // On this clock, each block takes a fifth of the limit.
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const { advance } = Object.getOwnPropertyDescriptors(BlockMatcher.prototype);
+  const blocks = vi.spyOn(BlockMatcher.prototype, 'advance').mockImplementation(function (
+    this: BlockMatcher,
+    ...args
+  ) {
+    now += 200_000;
+    return advance.value?.apply(this, args);
+  });
+  onTestFinished(() => [clock, blocks].forEach((spy) => spy.mockRestore()));
+  const report = reportTrace(trace, model, ['run'], { invariants: true, expired: deadlineAt(1_000_000) });
+  expect([report.verdict, report.matched, now]).toEqual(['diverges', 3000, 200_000]);
 });

@@ -99,7 +99,9 @@ class EventStep implements Step {
     const { state, derived } = this.#event;
     const { program, variables, logged, checks } = this.#context;
     if (!checks.inState(...values)) giveUp('an invariant is false');
-    if (values !== this.#from && checks.onStep?.(...this.#from, ...values) === false)
+    // As in the ordinary engine, a stuttering step satisfies every action property.
+    const stutters = (): boolean => values.every((value, i) => same(value, this.#from[i] as Value));
+    if (checks.onStep !== undefined && !stutters() && !checks.onStep(...this.#from, ...values))
       giveUp('an action property is false');
     for (const name in state)
       if (!logged.matches(values[positionOf(name, variables)] as Value, state[name] as Json)) return;

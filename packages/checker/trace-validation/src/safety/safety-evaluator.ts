@@ -35,8 +35,8 @@ export class SafetyEvaluator {
   readonly findings: Findings;
   readonly names: readonly string[];
   readonly propertyNames: readonly string[];
-  /** Whether a property depends on more of the past than one step. */
-  readonly hasMonitors: boolean;
+  /** The first property that depends on more of the past than one step. */
+  readonly monitored: string | undefined;
   readonly #uses: { readonly invariants: boolean; readonly properties: boolean };
   readonly #initial: readonly Predicate<[number]>[];
   readonly #always: readonly Predicate<[number]>[];
@@ -50,7 +50,7 @@ export class SafetyEvaluator {
   ) {
     this.findings = findings;
     this.#uses = { invariants: invariants.length > 0, properties: properties.length > 0 };
-    this.hasMonitors = properties.some(({ monitor }) => monitor !== undefined);
+    this.monitored = properties.find(({ monitor }) => monitor !== undefined)?.name;
     this.#initial = properties.flatMap(({ name, initial: holds }) => (holds ? [{ name, holds }] : []));
     this.#always = [
       ...invariants,

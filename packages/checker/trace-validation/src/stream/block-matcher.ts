@@ -153,7 +153,7 @@ export class BlockMatcher {
 
   /** A warning if a formula has made these events slow. */
   slowFormula(events: number, isAtLimit?: boolean): readonly string[] {
-    const cause = this.#obstacle === '' ? '' : ` (the in-place engine stopped at: ${this.#obstacle})`;
+    const cause = this.#obstacle === '' ? '' : ` (not matched in place: ${this.#obstacle})`;
     return this.#scans
       .add(this.#epoch.space)
       .warnings(events, isAtLimit)

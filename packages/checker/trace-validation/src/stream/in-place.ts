@@ -53,7 +53,7 @@ export class InPlaceMatcher {
     const { format, hidden, repeatable = [], place } = header;
     if (format !== 'synod' || space.interpret) return '';
     if (hidden.length + repeatable.length > 0) return 'hidden or repeatable actions';
-    if (evaluator.hasMonitors) return 'a property other than []P or [][A]_v';
+    if (evaluator.monitored !== undefined) return `the property ${evaluator.monitored} is not []P or [][A]_v`;
     const binder = new Binder(space, header);
     const operator = (logged: string): string | undefined => {
       const name = qualifyOperator(logged, space.operators ?? []);

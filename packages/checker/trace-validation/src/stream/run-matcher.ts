@@ -1,4 +1,5 @@
 import {
+  type Deadline,
   headerCheckOf,
   interruptible,
   type Model,
@@ -50,6 +51,12 @@ export interface RunRequest {
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 
+/**
+ * The share of a time limit that the blocks of a short run may take. They evaluate the invariants as they go, and a slow
+ * one must not hide a later divergence. Validating the run whole matches it first.
+ */
+const shareOfBlocks = 0.1;
+
 /** Replaces the events that have matched by a checkpoint. Events that no checkpoint can stand for are kept. */
 export class RunMatcher {
   /** The number of events so far. */
@@ -73,6 +80,7 @@ export class RunMatcher {
   /** For each restriction that no behaviour obeys any more, the last events at that time, to explain it later. */
   protected readonly violatingWindows: Map<string, Stretch> = new Map();
   #matcher: BlockMatcher | undefined;
+  readonly #blocksEnd: number;
   protected search: RunSearch | undefined;
   /** Why matching has stopped. */
   protected failure: BlockFailure | 'violated' | InputError | undefined;
@@ -85,6 +93,11 @@ export class RunMatcher {
     this.#lineOrder = new LineOrderChecker(header);
     this.causal = header.order === 'total' ? undefined : new CausalBuffer(header);
     this.kept = header.order === 'total' && request.isFollowed !== true ? [] : undefined;
+    const [now, { at = Infinity } = {}] = [
+      performance.now(),
+      options.expired as Partial<Deadline> | undefined,
+    ];
+    this.#blocksEnd = now + shareOfBlocks * (at - now);
     this.explainsAll = [showsStates, options.shrink, options.suggestHidden].includes(true);
     this.guarded(() => {
       this.failure = canStream(model) ? this.#open(model) : 'undecided';
@@ -152,7 +165,8 @@ export class RunMatcher {
   /** Whether further blocks would be wasted, unless the run turns out to be too long to keep. */
   get #needsWholeRun(): boolean {
     const hasFinding = this.search?.history.head.checkpoint.findings.failedNames.size !== 0;
-    return this.kept !== undefined && (hasFinding || this.request.showsStates === true);
+    const isLate = performance.now() > this.#blocksEnd;
+    return this.kept !== undefined && (hasFinding || isLate || this.request.showsStates === true);
   }
 
   #open(model: Model<Vocabulary>): BlockFailure | undefined {
