@@ -19,6 +19,7 @@ import {
   readExecutions,
 } from './executions.js';
 import { type ClassifiedInput, inputFinder } from './inputs.js';
+import { isAmbiguousModel } from './renamed-model.js';
 import { asInputError, firstError, openRun, type RunStream } from './run-stream.js';
 import { sharedTargetChooser } from './runs.js';
 
@@ -52,7 +53,7 @@ export async function readOrValidate(
   const reopen = inputs.every(({ canReopen }) => canReopen) ? () => openRun(inputs, options, []) : undefined;
   const result = await openRun(inputs, options, skipped)
     .then((run) =>
-      validateIfLong({ ...run, reopen }, inputs, validate, maxReadWhole(run.log.header, options)),
+      validateIfLong({ ...run, reopen }, inputs, validate, maxReadWhole(run.log.header, context, options)),
     )
     .catch((error: unknown): ReadFailure => ({ files, error: asInputError(error) }));
   for (const input of inputs) input.close();
@@ -66,9 +67,10 @@ export async function readOrValidate(
     : [...skipped, explainFailure({ files, error })];
 }
 
-/** The Paxos kit has one algorithm, and streams only to save memory. */
-function maxReadWhole(header: TraceHeader, { unordered }: ReadOptions): number {
-  return unordered === true ? maxKeptEvents : maxWholeEvents(header);
+/** The Paxos kit streams only to save memory. The events decide how a graph is renumbered, and what an old name means. */
+function maxReadWhole(header: TraceHeader, { options }: EngineContext, { unordered }: ReadOptions): number {
+  const readsAhead = options.engine === 'graph' || isAmbiguousModel(options.model ?? header.model);
+  return unordered === true || readsAhead ? maxKeptEvents : maxWholeEvents(header);
 }
 
 async function validateIfLong(
@@ -107,7 +109,10 @@ async function shouldStream(inputs: Inputs, context: EngineContext, reading: Rea
   if (hasPipe && inputs.length > 1 && mapping?.rules.some(({ counted }) => counted) === true) return false;
   // Counting the lines of a pipe would delay its errors, and those of a mapped log say little about its events.
   const skipsCount = options.together !== true && (hasPipe || mapping !== undefined);
-  if (!skipsCount && !(await mayBeLong(inputs, mapping === undefined, maxReadWhole(header, reading))))
+  if (
+    !skipsCount &&
+    !(await mayBeLong(inputs, mapping === undefined, maxReadWhole(header, context, reading)))
+  )
     return false;
   if (reading.unordered === true) return header.order === 'total';
   const models = new Set(inputs.flatMap((input) => input.header?.model ?? []));
@@ -119,7 +124,10 @@ async function shouldStream(inputs: Inputs, context: EngineContext, reading: Rea
       warnings: [],
     });
     const planOptions = { ...reportOptions(options, context.search), canReread: !hasPipe };
-    return target !== undefined && planRun(header, target, planOptions).mode !== 'whole';
+    if (target === undefined || planRun(header, target, planOptions).mode === 'whole') return false;
+    const isWholeIfShort =
+      planRun(header, target, { ...planOptions, events: maxKeptEvents }).mode === 'whole';
+    return !isWholeIfShort || skipsCount || (await mayBeLong(inputs, mapping === undefined, maxKeptEvents));
   } catch (error) {
     // The error recurs after reading, and its report needs no events.
     asInputError(error);

@@ -8,9 +8,11 @@ import type { Settings } from './options.js';
 const oldName = 'MCObservedPaxos';
 const newName = 'MCObservedPaxosMembers';
 
+export const isAmbiguousModel = (name: string | undefined): boolean => name === oldName;
+
 /** Only the renamed model has these variables and this rule. */
 export function currentModelName(name: string | undefined, { header, events }: Trace): string | undefined {
-  if (name !== oldName) return name;
+  if (!isAmbiguousModel(name)) return name;
   const waived = JSON.stringify(header.constants.get('Waived') ?? []);
   const hasMembers = events.some(({ state }) => state.has('configured') || state.has('members'));
   return hasMembers || waived.includes('"AdoptsHighestVote"') ? newName : name;

@@ -123,3 +123,30 @@ it('leaves most of a time limit to the search for a divergence', async () => {
   const report = reportTrace(trace, model, ['run'], { invariants: true, expired: deadlineAt(1_000_000) });
   expect([report.verdict, report.matched, now]).toEqual(['diverges', 3000, 200_000]);
 });
+
+it.each([
+  ['(x + 1) % 50', [true, false, false, false, false, false]],
+  ['x + 1', [true, false, false, false, true, true]],
+])("matches the later runs of x' = %s in blocks only if they share few states", async (next, inBlocks) => {
+  const module = String.raw`---- MODULE M ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Step == x' = ${next}
+Jump(n) == x' = n
+Next == Step \/ \E n \in Nat : Jump(n)
+====`;
+  const model = await modelOfText(module, 'INIT Init NEXT Next');
+  const blocks = vi.spyOn(BlockMatcher.prototype, 'advance');
+  onTestFinished(() => blocks.mockRestore());
+  const routes = inBlocks.map((_, run) => {
+    blocks.mockClear();
+    const events = [
+      { action: 'Jump', params: [run * 10_000] },
+      ...Array.from({ length: 8000 }, () => ({ action: 'Step' })),
+    ];
+    expect(reportTrace(traceOfLines(header, events), model, ['run']).verdict).toBe('conforms');
+    return blocks.mock.calls.length > 0;
+  });
+  expect(routes).toEqual(inBlocks);
+});

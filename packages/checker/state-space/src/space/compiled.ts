@@ -368,12 +368,17 @@ function createSelector(
   };
 }
 
-/** Caches all transitions of an action from a state, if different queries ask for them and there are not many. */
+/** A run is matched again for its properties and their explanations. More repetitions come from other runs. */
+const maxRepeatedQueries = 6;
+
+/** Caches all transitions of an action from a state, if several queries ask for them and there are not many. */
 function createActionCache(
   runQuery: (state: number, query: StepQuery, overrides: Partial<SuccessorQuery>) => readonly SpaceStep[],
 ): (state: number, query: StepQuery) => readonly SpaceStep[] | undefined {
-  /** Until there is a second query, an entry is the first one. */
-  const cache = new Map<string, readonly SpaceStep[] | StepQuery | 'too-many'>();
+  const cache = new Map<
+    string,
+    readonly SpaceStep[] | { readonly first: StepQuery; count: number } | 'too-many'
+  >();
   const tryEnumerate = (state: number, action: string | undefined): readonly SpaceStep[] | 'too-many' => {
     const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
     try {
@@ -387,15 +392,18 @@ function createActionCache(
   };
   return (state, query) => {
     const id = `${state} ${query.action}`;
-    let entry = cache.get(id) ?? query;
-    // A trace that is matched again asks the same of each state, in other objects.
-    if (typeof entry === 'object' && 'action' in entry && entry !== query && textOf(entry) !== textOf(query))
-      entry = tryEnumerate(state, query.action);
-    cache.set(id, entry);
-    return Array.isArray(entry) ? entry : undefined;
+    const entry = getOrCreate(cache, id, () => ({ first: query, count: 0 }));
+    if (entry === 'too-many') return undefined;
+    if (!('first' in entry)) return entry;
+    const isRepeat = entry.first === query || textOf(entry.first) === textOf(query);
+    if (isRepeat && ++entry.count <= maxRepeatedQueries) return undefined;
+    const steps = tryEnumerate(state, query.action);
+    cache.set(id, steps);
+    return steps === 'too-many' ? undefined : steps;
   };
 }
 
+/** Different queries may have the same text, so it must never select an answer. */
 function textOf({ parameters, after = [] }: StepQuery): string {
   return JSON.stringify([...parameters, ...after].map((pattern) => pattern?.json));
 }

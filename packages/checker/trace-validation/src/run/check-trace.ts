@@ -16,6 +16,7 @@ import { denyInReport } from '../report/conclude-trace.js';
 import type { TraceReport } from '../report/report.js';
 import type { InvariantOptions } from '../safety/invariants.js';
 import { reportOptionKinds, searchOptionsOf } from '../search/options.js';
+import { countShortRun } from '../stream/shared-states.js';
 import type { Trace } from '../trace.js';
 import { createRunValidator, reportWhole } from './by-order.js';
 import { planRun } from './plan.js';
@@ -113,8 +114,11 @@ export function reportTrace(
 export function reportInMemory(trace: Trace, request: Omit<AuditRequest, 'log'>): TraceReport {
   const { model, options } = request;
   const needsStates = options.onJudged !== undefined;
-  if (planRun(trace.header, model, { ...options, needsStates, events: eventCount(trace) }).mode === 'whole')
+  const events = eventCount(trace);
+  if (planRun(trace.header, model, { ...options, needsStates, events }).mode === 'whole') {
+    if (!('judge' in model)) countShortRun(model, events, false);
     return reporterOf(trace)(trace, { ...request, needsStates }).report;
+  }
   const validator = createRunValidator({ ...request, log: trace });
   for (const batch of batchesOf(trace)) validator.push(batch);
   return validator.finish().report;

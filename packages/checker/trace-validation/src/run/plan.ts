@@ -12,7 +12,8 @@ import {
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { InvariantOptions } from '../safety/invariants.js';
-import { maxWholeEvents } from '../stream/sizes.js';
+import { sharesStates } from '../stream/shared-states.js';
+import { maxKeptEvents, maxWholeEvents } from '../stream/sizes.js';
 import type { TraceValidator } from './report-run.js';
 
 interface RunPlan {
@@ -38,6 +39,8 @@ export function planRun(
   if (events <= maxWholeEvents(header)) return { mode: 'whole', reason: 'the run is short' };
   if (needsStates) return { mode: 'whole', reason: 'the caller needs every state' };
   if (!canStream(model)) return { mode: 'whole', reason: 'the model cannot continue from a checkpoint' };
+  if (events <= maxKeptEvents && sharesStates(model))
+    return { mode: 'whole', reason: 'it shares states with earlier runs' };
   if (!defersInvariants(model, options)) return { mode: 'stream', reason: 'the run is long' };
   return { mode: canReread ? 'stream-twice' : 'whole', reason: 'the invariants wait for the verdict' };
 }

@@ -24,6 +24,7 @@ import { type BlockFailure, BlockMatcher } from './block-matcher.js';
 import { CausalBuffer } from './causal-order.js';
 import { arrayArchive, type EventArchive, History, type Stretch } from './history.js';
 import { RunSearch } from './run-search.js';
+import { sharesStates } from './shared-states.js';
 import {
   blockEvents,
   lookaheadEvents,
@@ -81,6 +82,7 @@ export class RunMatcher {
   protected readonly violatingWindows: Map<string, Stretch> = new Map();
   #matcher: BlockMatcher | undefined;
   readonly #blocksEnd: number;
+  #prefersWhole = false;
   protected search: RunSearch | undefined;
   /** Why matching has stopped. */
   protected failure: BlockFailure | 'violated' | InputError | undefined;
@@ -166,14 +168,15 @@ export class RunMatcher {
   get #needsWholeRun(): boolean {
     const hasFinding = this.search?.history.head.checkpoint.findings.failedNames.size !== 0;
     const isLate = performance.now() > this.#blocksEnd;
-    return this.kept !== undefined && (hasFinding || isLate || this.request.showsStates === true);
+    return this.kept !== undefined && (hasFinding || isLate || this.#prefersWhole);
   }
 
   #open(model: Model<Vocabulary>): BlockFailure | undefined {
-    const { log, options, createArchive, files } = this.request;
+    const { log, options, createArchive, files, showsStates } = this.request;
     const { space } = onDemandOf(model) ?? model;
     headerCheckOf(model)?.(log);
     assertSameSpec(log, space);
+    this.#prefersWhole = showsStates === true || sharesStates(model);
     this.#matcher = new BlockMatcher(log.header, space, options);
     if (this.#matcher.start === undefined) return this.causal ? 'undecided' : 'rejected';
     this.search = new RunSearch(

@@ -11,6 +11,7 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { type Checkpoint, violationOf } from './checkpoint.js';
 import { History } from './history.js';
 import { RunMatcher } from './run-matcher.js';
+import { countShortRun } from './shared-states.js';
 import { maxExplainedEvents, maxKeptEvents, maxWholeEvents } from './sizes.js';
 import { reportError, reportWindow, type StreamedRun } from './window-report.js';
 
@@ -48,10 +49,11 @@ export class RunValidator extends RunMatcher {
 
   /** Returns the report on all events so far. More may follow if the run is totally ordered. */
   finish(options: ReportOptions = this.request.options): StreamedRun {
-    const { log } = this.request;
+    const { log, model } = this.request;
     this.causal?.release(this.queue, log.header.loggedClocks);
     if (this.events > maxWholeEvents(log.header) && this.failure === undefined)
       this.guarded(() => this.match(0));
+    if (this.kept && this.search && !('judge' in model)) countShortRun(model, this.events, true);
     const setback = this.warnOfSetback();
     const run = this.#report([...this.queue, ...(this.causal?.waiting ?? [])], options);
     const isAtLimit = run.result instanceof InputError && run.result.code === 'limit';

@@ -17,9 +17,12 @@ export const windowEvents: number = isStressTest ? 3 : contextEvents;
 /** The number of events between checkpoints. */
 export const blockEvents: number = isStressTest ? 3 : 250;
 
-/** The length up to which a run is matched whole. The order that a search of concurrent events finds shows in reports. */
-export function maxWholeEvents({ order }: Pick<TraceHeader, 'order'>): number {
-  return order === 'total' ? blockEvents : maxKeptEvents;
+/**
+ * The length up to which a run is matched whole. The order that a search of concurrent events finds shows in reports.
+ * Hidden and repeated steps are never matched in place, and blocks alone save less than a second search can cost.
+ */
+export function maxWholeEvents({ order, hidden, repeatable = [] }: TraceHeader): number {
+  return order === 'total' && hidden.length + repeatable.length === 0 ? blockEvents : maxKeptEvents;
 }
 
 /** The number of later events that guide a guess of the hidden steps. */
