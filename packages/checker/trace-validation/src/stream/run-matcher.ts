@@ -95,10 +95,8 @@ export class RunMatcher {
     this.#lineOrder = new LineOrderChecker(header);
     this.causal = header.order === 'total' ? undefined : new CausalBuffer(header);
     this.kept = header.order === 'total' && request.isFollowed !== true ? [] : undefined;
-    const [now, { at = Infinity } = {}] = [
-      performance.now(),
-      options.expired as Partial<Deadline> | undefined,
-    ];
+    const now = performance.now();
+    const at = (options.expired as Partial<Deadline> | undefined)?.at ?? Infinity;
     this.#blocksEnd = now + shareOfBlocks * (at - now);
     this.explainsAll = [showsStates, options.shrink, options.suggestHidden].includes(true);
     this.guarded(() => {
