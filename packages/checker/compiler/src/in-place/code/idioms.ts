@@ -11,12 +11,13 @@ import { domain } from '../values/values.js';
 import { and, asValue, defined, less, negate, not } from './logic.js';
 import { bind, call, literal, operands, rewriter, share, type Term, term } from './terms.js';
 
-export const libraryTerms: Readonly<Partial<Record<LibraryOperator, (...args: Term[]) => Term>>> = {
-  Max: (set) => call(extreme, set, literal(true)),
-  Min: (set) => call(extreme, set, literal(false)),
-  addCopies: (left, right) => (isOfSet(left) ? copiesTerm(right, left, 1) : copiesTerm(left, right, 1)),
-  removeCopies: (left, right) => copiesTerm(left, right, -1),
-};
+export const libraryTerms: Readonly<Partial<Record<LibraryOperator, (...args: Term[]) => Term>>> =
+  Object.freeze({
+    Max: (set) => call(extreme, set, literal(true)),
+    Min: (set) => call(extreme, set, literal(false)),
+    addCopies: (left, right) => (isOfSet(left) ? copiesTerm(right, left, 1) : copiesTerm(left, right, 1)),
+    removeCopies: (left, right) => copiesTerm(left, right, -1),
+  });
 
 /** Recognizes `SetToBag(S)`. Its table would cost more than the update that it describes. */
 const isOfSet = ({ op, args }: Term): boolean => op === functionOn && args[1]?.args[0] === literal(1);
