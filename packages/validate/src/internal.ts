@@ -4,18 +4,18 @@
  * @packageDocumentation
  */
 
-export { concludeReports, uncheckedOf } from './conclude.js';
+export { concludeReports, uncheckedOf } from './conclude/conclude.js';
 export { searchOptions } from './context.js';
-export { type Execution, readOptionFile } from './executions.js';
-export { hasObservedTrace } from './observed-runs.js';
+export { eachRun, groupByDirectory } from './find/runs.js';
+export { selectTraces } from './find/select-traces.js';
+export { filesOfShard } from './find/shard.js';
+export { skippedByName, type TraceFiles, traceFiles } from './find/trace-files.js';
+export { isCompanionFile, walkFiles } from './find/walk-files.js';
 export { checkRun } from './paxos/check-run.js';
 export { stepChecker } from './paxos/from-steps.js';
 export { paxosAcceptors, signatures } from './paxos/lines.js';
 export { loadObservedPaxos } from './paxos/slot-model.js';
 export type { SkippedFile } from './result.js';
-export { eachRun, groupByDirectory } from './runs.js';
-export { selectTraces } from './select-traces.js';
-export { filesOfShard } from './shard.js';
-export { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
+export { type Execution, readOptionFile } from './run/executions.js';
+export { hasObservedTrace } from './run/observed-runs.js';
 export { type ConcludedTraces, concludeTraces } from './validate-traces.js';
-export { isCompanionFile, walkFiles } from './walk-files.js';

@@ -10,8 +10,10 @@ import {
   reportedVerdicts,
   type TraceReport,
 } from '@synod/trace-validation/internal';
-import { mapBatched } from './batched.js';
-import { concludeReports } from './conclude.js';
+import { validateInputs } from './choose/engines.js';
+import { concludeReports } from './conclude/conclude.js';
+import { excuseIdleRuns } from './conclude/idle-runs.js';
+import { withSkippedArchives } from './conclude/skipped-archives.js';
 import {
   type EngineContext,
   type Findings,
@@ -19,18 +21,16 @@ import {
   type ValidationContext,
   type ValidationHost,
 } from './context.js';
-import { validateInputs } from './engines.js';
-import { loadMapping } from './executions.js';
-import { excuseIdleRuns } from './idle-runs.js';
-import { type ClassifiedInput, classify, withDeadline, withEmptyLogs } from './inputs.js';
+import { type ClassifiedInput, classify, withDeadline, withEmptyLogs } from './find/inputs.js';
+import { groupByDirectory } from './find/runs.js';
+import { asSkipped, assertDivisible, filesOfShard, runsOfShard } from './find/shard.js';
+import { skippedByName, type TraceFiles, traceFiles } from './find/trace-files.js';
 import { assertValidOptions, type Settings, settingsOf, type ValidateTracesOptions } from './options.js';
-import { assertSupportsPartition } from './partitioned-logs.js';
 import type { Shard, ValidateTracesResult } from './result.js';
-import { groupByDirectory } from './runs.js';
-import { followDirectories, followsDirectories, rejectFollowedSegment } from './segments.js';
-import { asSkipped, assertDivisible, filesOfShard, runsOfShard } from './shard.js';
-import { withSkippedArchives } from './skipped-archives.js';
-import { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
+import { mapBatched } from './run/batched.js';
+import { loadMapping } from './run/executions.js';
+import { assertSupportsPartition } from './run/partitioned-logs.js';
+import { followDirectories, followsDirectories, rejectFollowedSegment } from './run/segments.js';
 
 /**
  * Does what `synod validate` does: finds the traces, chooses an engine for each, and validates them.
@@ -116,7 +116,7 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
   const batched: EngineContext['batched'] = (validate, cases) => validate(cases, context);
   const engineContext = { ...context, paths, mapping, ambiguousFiles: inputs.ambiguousFiles, batched };
   if (options.follow === true) {
-    const { followFile } = await import('./follow.js');
+    const { followFile } = await import('./run/follow/follow.js');
     return { executions: [await followFile(files[0] as string, engineContext)], skippedFiles: [] };
   }
   if (options.perDirectory === true) return validateDirectories(inputs, engineContext);

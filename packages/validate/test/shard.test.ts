@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { filesOfShard } from '../src/find/shard.js';
+import { traceFiles } from '../src/find/trace-files.js';
 import { type ValidateTracesOptions, type ValidateTracesResult, validateTraces } from '../src/index.js';
-import { filesOfShard } from '../src/shard.js';
-import { traceFiles } from '../src/trace-files.js';
 
 const read = (name: string): string =>
   readFileSync(new URL(`../../../traces/executions/${name}.ndjson`, import.meta.url), 'utf8');

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { formatError } from '@synod/tla';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ReadResult, readExecutions } from '../src/executions.js';
 import { type ValidateTracesOptions, validateTraces } from '../src/index.js';
+import { type ReadResult, readExecutions } from '../src/run/executions.js';
 
 const length = 10_800;
 const counter = String.raw`---- MODULE Counter ----

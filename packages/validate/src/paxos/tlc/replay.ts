@@ -8,7 +8,7 @@ import { tlcRunner, writeFiles } from '@synod/tlc/internal';
 import type { Cut } from '@synod/trace-validation/internal';
 import { jvmOptions, toBatches, tupleText, withTimeout } from '@synod/trace-validation/node/internal';
 import { remainingSeconds, type ValidationContext } from '../../context.js';
-import { asInputError } from '../../run-stream.js';
+import { asInputError } from '../../run/run-stream.js';
 
 /** An element of `Runs`. */
 export interface Replay {

@@ -1,0 +1,41 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
+import { recordTrace, type TraceReport } from '@synod/trace-validation/internal';
+import type { ShardReport, SkippedFile } from '../result.js';
+
+/** The verdict on all executions. Without any, it is inconclusive, unless other shards have them. */
+export function concludeReports(
+  reports: readonly TraceReport[],
+  skipped: readonly SkippedFile[],
+  strict: boolean,
+  shard?: ShardReport,
+): Conclusion {
+  const checklist = new Checklist();
+  // A store's trace has a report per configuration, and a configuration may have no events.
+  const events = reports.reduce((sum, { matched }) => sum + matched, 0);
+  for (const report of reports) {
+    recordTrace(checklist, report, events);
+    for (const check of uncheckedOf(report)) {
+      checklist.add(check);
+      if (check.waiver === undefined) checklist.leaveUndecided(check, check.reason);
+      else checklist.waive(check, check.waiver, check.reason);
+    }
+  }
+  const othersCount = shard === undefined ? 0 : shard.total - shard.selected;
+  if (othersCount > 0) {
+    const check = { kind: 'trace', name: 'the other files' } as const;
+    checklist.add(check);
+    checklist.waive(check, 'other-shards');
+  }
+  for (const { file, reason } of skipped) {
+    const check = { kind: 'trace', name: file } as const;
+    checklist.add(check);
+    if (strict || reports.length + othersCount === 0) checklist.leaveUndecided(check, reason);
+    else checklist.waive(check, 'not-strict', reason);
+  }
+  return checklist.conclude();
+}
+
+/** What a report's verdict does not cover. The trace itself is left out, because its verdict is shown with the reason. */
+export function uncheckedOf({ unchecked = [] }: TraceReport): NonNullable<TraceReport['unchecked']> {
+  return unchecked.filter(({ kind }) => kind !== 'trace');
+}

@@ -1,0 +1,35 @@
+import { dirname, resolve } from 'node:path';
+import { getOrCreate } from '@synod/state-space/internal';
+import { createTargetChooser } from '../choose/choose-target.js';
+import type { ValidationContext } from '../context.js';
+import { eachExecution, loadMapping, type ReadOptions, type ReadResult } from '../run/executions.js';
+
+type TargetChooser = ReturnType<typeof createTargetChooser>;
+
+const choosers = new WeakMap<ValidationContext['options'], TargetChooser>();
+
+/** The runs of one validation share its options, and so a chooser, which opens each specification once. */
+export function sharedTargetChooser(context: ValidationContext): TargetChooser {
+  const chooser = choosers.get(context.options) ?? createTargetChooser(context);
+  choosers.set(context.options, chooser);
+  return chooser;
+}
+
+/** Groups files by the directory that directly contains them. A file that is listed twice counts once. */
+export function groupByDirectory(files: readonly string[]): readonly (readonly string[])[] {
+  const runs = new Map<string, string[]>();
+  for (const [path, file] of new Map(files.map((name) => [resolve(name), name])))
+    getOrCreate(runs, dirname(path), () => []).push(file);
+  return [...runs.values()];
+}
+
+/** Reads executions lazily: one per file, one per directory, or one of all files. */
+export async function* eachRun(
+  files: readonly string[],
+  options: ReadOptions & { readonly perDirectory?: boolean },
+): AsyncGenerator<ReadResult> {
+  if (options.perDirectory !== true) return yield* eachExecution(files, options);
+  const mapping = options.map === undefined ? undefined : await loadMapping(options.map);
+  for (const run of groupByDirectory(files))
+    yield* eachExecution(run, { ...options, mapping, together: true });
+}
