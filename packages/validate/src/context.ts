@@ -12,8 +12,24 @@ import { suspicionText } from '@synod/trace-validation/text/internal';
 import type { Settings } from './options.js';
 import type { ValidateTracesResult } from './result.js';
 
-/** What the command line adds to a validation. None of it affects the verdict. */
-export interface ValidationHost extends ModelCatalogue {
+/** The models that the same command checks, from which a trace gets its own. */
+export interface CommandModels {
+  readonly models?: readonly {
+    readonly module: string;
+    readonly cfg: string;
+    /** The module and all that it extends, directly or not. */
+    readonly extended: readonly string[];
+    /** A trace gets an excluded model only if it is `NAME.cfg` of the module that the trace names. */
+    readonly isExcluded: boolean;
+  }[];
+  /** Where to look for a module that no model fits. */
+  readonly moduleDirs?: readonly string[];
+}
+
+/** What the command line adds to a validation. None of its functions affects the verdict. */
+export interface ValidationHost extends ModelCatalogue, CommandModels {
+  /** Whether `invariants` applies only to traces that have a cfg file. For the others, they are listed as not checked. */
+  readonly excusesMissingCfg?: boolean;
   /** Called with the trace files, before they are read. */
   readonly beforeReading?: (files: readonly string[]) => void;
   /** Called for each execution that has been read whole. */

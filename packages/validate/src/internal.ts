@@ -5,11 +5,11 @@
  */
 
 export { concludeReports, uncheckedOf } from './conclude/conclude.js';
-export { searchOptions } from './context.js';
+export { type CommandModels, searchOptions } from './context.js';
 export { eachRun, groupByDirectory } from './find/runs.js';
 export { selectTraces } from './find/select-traces.js';
 export { filesOfShard } from './find/shard.js';
-export { skippedByName, type TraceFiles, traceFiles } from './find/trace-files.js';
+export { mayBeTrace, skippedByName, type TraceFiles, traceFiles } from './find/trace-files.js';
 export { isCompanionFile, walkFiles } from './find/walk-files.js';
 export { checkRun } from './paxos/check-run.js';
 export { stepChecker } from './paxos/from-steps.js';

@@ -13,6 +13,7 @@ import {
 import { validateInputs } from './choose/engines.js';
 import { concludeReports } from './conclude/conclude.js';
 import { excuseIdleRuns } from './conclude/idle-runs.js';
+import { isGraphWithoutCfg, withoutInvariants } from './conclude/missing-cfg.js';
 import { withSkippedArchives } from './conclude/skipped-archives.js';
 import {
   type EngineContext,
@@ -79,7 +80,9 @@ export async function concludeTraces(
   given: ValidateTracesOptions,
   host?: ValidationHost,
 ): Promise<ConcludedTraces> {
-  const options = settingsOf(given);
+  const asked = settingsOf(given);
+  const isExcused = host?.excusesMissingCfg === true && asked.invariants === true && isGraphWithoutCfg(asked);
+  const options = isExcused ? settingsOf({ ...given, invariants: undefined }) : asked;
   if (!Array.isArray(paths) || paths.length === 0 || !paths.every(isPath))
     rejectOptions('validateTraces expects a non-empty array of paths or file URLs');
   const found = await validatePaths(paths.map(pathOf), {
@@ -88,13 +91,9 @@ export async function concludeTraces(
     progress: options.onProgress ?? (() => {}),
     host: host ?? { openProject: () => openProject(options.project) },
   }).then(excuseIdleRuns);
-  const executions = found.executions.map((report) => denyInReport(report, options));
-  const conclusion = concludeReports(
-    found.executions,
-    found.skippedFiles,
-    options.strict === true,
-    found.shard,
-  );
+  const reports = isExcused ? found.executions.map(withoutInvariants) : found.executions;
+  const executions = reports.map((report) => denyInReport(report, options));
+  const conclusion = concludeReports(reports, found.skippedFiles, options.strict === true, found.shard);
   return { ...found, executions, conclusion: denyWaivers(conclusion, options) };
 }
 

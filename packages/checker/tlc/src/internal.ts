@@ -5,6 +5,7 @@
  */
 
 export { checkWithTlc } from './check-model.js';
+export { extendedModules } from './model-sources.js';
 export { javaHeapBytes } from './run.js';
 export { tlcRunner } from './runner.js';
 export { withScratch, writeFiles } from './scratch.js';

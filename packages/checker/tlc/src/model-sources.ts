@@ -17,15 +17,17 @@ export interface SourceFile {
   readonly sha256: string;
 }
 
+/** The module names in a module's EXTENDS clause. */
+export function extendedModules(text: string): readonly string[] {
+  const clauses = withoutComments(text, { strings: 'blank' }).matchAll(/\bEXTENDS\s+(\w+(?:\s*,\s*\w+)*)/g);
+  return [...clauses].flatMap(([, names = '']) => names.split(/\s*,\s*/));
+}
+
 /** The module names in a module's EXTENDS clause and then in its INSTANCE statements, without duplicates. */
 export function referencedModules(text: string): readonly string[] {
   const code = withoutComments(text, { strings: 'blank' });
-  const extended = Array.from(
-    code.matchAll(/\bEXTENDS\s+(\w+(?:\s*,\s*\w+)*)/g),
-    (match) => match[1] as string,
-  );
   const instantiated = Array.from(code.matchAll(/\bINSTANCE\s+(\w+)/g), (match) => match[1] as string);
-  return [...new Set([...extended.flatMap((names) => names.split(/\s*,\s*/)), ...instantiated])];
+  return [...new Set([...extendedModules(text), ...instantiated])];
 }
 
 /**

@@ -280,8 +280,9 @@ export const waivers = {
   /** `history`: No read could have observed a write, because every write failed or no object is read after it is written. */
   'unobserved-writes': 'no read could have observed a write',
   /**
-   * `validate`, `history`: The vector clocks never order the events of two different processes. Or two files that each
-   * hold several processes overlap in time, but were checked as separate runs.
+   * `validate`, `history`: The vector clocks never order the events of two different processes. Or files were checked
+   * as separate runs, although they hold several processes each and overlap in time, or have clocks and
+   * hold one process each. If they are one run, pass `--together`.
    */
   'unordered-processes': 'the clocks do not order the events of different processes',
   /**

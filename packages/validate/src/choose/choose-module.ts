@@ -1,124 +1,163 @@
-// The one rule for a trace that names a bundled module of which the user has a copy.
+// The one place that decides what the name in a trace's header means: a model of the user's, or a bundled module.
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { folderOf, type Project } from '@synod/models/internal';
 import { getOrCreate, type Model, type TraceHeader } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
-import { formatError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { readTextSync } from '@synod/tla/node';
 import { referencedModules } from '@synod/tlc';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { ValidationContext } from '../context.js';
 import type { Settings } from '../options.js';
 import { asInputError } from '../run/run-stream.js';
+import { cfgOf, findModels, findModules, type OwnModel } from './find-models.js';
 
 type Header = Pick<TraceHeader, 'place'> & Partial<Pick<TraceHeader, 'spec' | 'model'>>;
 
-interface OwnModule {
-  readonly file: string;
-  readonly model?: Model;
-  /** Why the bundled module is used all the same. */
-  readonly obstacle?: string;
+interface Decision {
+  /** The user's model of that name, or the question to ask if several fit. */
+  readonly own?: OwnModel | InputError | undefined;
+  /** Whether `own` is used even if Synod has a module of that name. */
+  readonly wins?: boolean;
+  readonly opened?: Model;
+  /** An edited copy of a bundled module, and why the bundled one is used all the same. */
+  readonly edited?: { readonly file: string; readonly obstacle: string } | undefined;
 }
 
-const examined = new WeakMap<Settings, Map<string, Promise<OwnModule | undefined>>>();
+/** The modules that an engine loads besides the one in the header. */
+const engineModules: ReadonlyMap<string, readonly string[]> = new Map([
+  ['ObservedPaxos', ['ObservedPaxosTrace', 'ObservedPaxosReplay']],
+]);
 
-/** The user's module of that name: beside a file, or in a library directory. */
-export function findNamedModule(
-  name: string,
-  beside: string,
-  { library = [] }: Settings,
-): string | undefined {
-  return [dirname(beside), ...library]
-    .flatMap((dir) => [join(dir, `${name}.tla`), join(dir, `${name}.TLA`)])
-    .find(existsSync);
-}
+type Memo = <T>(key: readonly unknown[], compute: () => T) => T;
 
-export const wins = (own: OwnModule | undefined): boolean => own !== undefined && own.obstacle === undefined;
+const memos = new WeakMap<Settings, Map<string, unknown>>();
 
-/** The user's version of the bundled model or specification that a header names, if it differs. */
-export async function ownModuleOf(
-  header: Header,
+/** Every stop on a trace's route gets the same decision, because the runs of one validation share its options. */
+export async function chooseModule(
+  { model, spec, place }: Header,
   context: ValidationContext,
-): Promise<OwnModule | undefined> {
+): Promise<Decision> {
   const { options } = context;
-  if ((options.spec ?? options.graph ?? options.model) !== undefined) return undefined;
-  const byFile = examined.get(options) ?? new Map<string, Promise<OwnModule | undefined>>();
-  examined.set(options, byFile);
-  const found: (OwnModule | undefined)[] = [];
-  for (const name of [header.model, header.spec]) {
-    const file = name && findNamedModule(name, header.place.file ?? '', options);
-    if (file) found.push(await getOrCreate(byFile, file, () => examine(name, file, context)));
-  }
-  return found.find(wins) ?? found.find(Boolean);
+  if ((options.spec ?? options.graph ?? options.model) !== undefined) return {};
+  const known = memos.get(options) ?? new Map<string, unknown>();
+  memos.set(options, known);
+  const once: Memo = <T>(key: readonly unknown[], compute: () => T) =>
+    getOrCreate(known, JSON.stringify(key), compute) as T;
+  const dir = dirname(place.file ?? '');
+  const decision = async (name = '', isModel = false): Promise<Decision> =>
+    /^\w+$/.test(name) ? once([name, dir, isModel], () => decide(name, dir, isModel, context, once)) : {};
+  const ofModel = await decision(model, true);
+  if (ofModel.wins === true) return ofModel;
+  const ofSpec = await decision(spec);
+  return { ...ofSpec, edited: ofModel.edited ?? ofSpec.edited };
 }
 
-async function examine(
+async function decide(
   name: string,
-  file: string,
+  dir: string,
+  isModel: boolean,
   context: ValidationContext,
-): Promise<OwnModule | undefined> {
-  const {
-    options,
-    host,
-    search: { expired },
-  } = context;
-  const { engine = 'spec', ballots, library, constant } = options;
-  const { specs } = await host.openProject();
-  const cfg = file.replace(/tla$/i, 'cfg');
-  if (!existsSync(join(specs, `${name}.tla`))) return undefined;
+  once: Memo,
+): Promise<Decision> {
+  const models = findModels(name, dir, context);
+  const own = models.length > 1 ? ambiguity(name, models) : models[0];
+  const project = await once(['project'], context.host.openProject);
+  const textsOf = (roots: readonly string[]) => once(['texts', roots], () => bundledTexts(roots, project));
+  if (textsOf([name]).size === 0) return { own, wins: isModel && own !== undefined };
+  const { engine = 'spec', ballots } = context.options;
   // The kit has no bounded model, so even for an exact copy, a cfg file asks TLC for another check.
-  if (engine === 'tlc' && name === 'ObservedPaxos' && existsSync(cfg)) return { file };
+  if (engine === 'tlc' && name === 'ObservedPaxos' && models.some((one) => existsSync(cfgOf(one))))
+    return { own, wins: true };
+  const dirs = models.map(({ named }) => dirname(named));
+  const firstEdited = (roots: readonly string[], near: readonly string[]): string | undefined =>
+    [...textsOf(roots)]
+      .flatMap(([module, text]) => findModules(module, near, context).filter((file) => differs(file, text)))
+      .at(0);
+  const file = dirs.map((home) => firstEdited([name], [home])).find(Boolean);
+  if (own === undefined || file === undefined) {
+    const loose = firstEdited([name, ...(engineModules.get(name) ?? [])], [...dirs, dir]);
+    const obstacle = `it is no part of a model of ${name} that you have`;
+    return { own, edited: loose === undefined ? undefined : { file: loose, obstacle } };
+  }
+  if (ballots !== undefined || (engine !== 'spec' && engine !== 'tlc'))
+    return { own, edited: { file, obstacle: '--engine or --ballots selects it' } };
+  if (own instanceof InputError) return { own, wins: true };
+  return once([own], () => tryOwn(own, file, context));
+}
+
+function ambiguity(name: string, models: readonly OwnModel[]): InputError {
+  const list = models.map((model) => `${model.spec} with ${cfgOf(model)}`).join(', or ');
+  const message = `the model of ${name} may be ${list}: choose one with --spec and --cfg, or --exclude the others`;
+  return new InputError('options', message);
+}
+
+async function tryOwn(own: OwnModel, file: string, context: ValidationContext): Promise<Decision> {
+  const { spec, library } = own;
+  const { engine, constant } = context.options;
+  const { expired } = context.search;
+  const cfg = cfgOf(own);
+  if (!existsSync(cfg)) return { own, edited: { file, obstacle: `there is no ${cfg}` } };
   try {
-    if (isExactCopy(name, file, specs, options)) return undefined;
-    if (ballots !== undefined || (engine !== 'spec' && engine !== 'tlc'))
-      return { file, obstacle: '--engine or --ballots selects it' };
-    if (!existsSync(cfg)) return { file, obstacle: `there is no ${cfg}` };
-    if (engine === 'tlc')
-      return await openModule(file, cfg, library, undefined, expired).then(() => ({ file }));
-    return { file, model: await openSpecification({ spec: file, library, constant, expired }) };
+    if (engine !== 'tlc')
+      return { own, wins: true, opened: await openSpecification({ spec, cfg, library, constant, expired }) };
+    await openModule(spec, cfg, library, undefined, expired);
   } catch (thrown) {
     const error = asInputError(thrown);
     // A timeout, a false ASSUME or a wrong option must not end in a pass against another module.
-    if (['limit', 'assumption', 'options'].includes(error.code)) return { file };
-    return { file, obstacle: `yours cannot be loaded (${formatError(error)})` };
+    if (!['limit', 'assumption', 'options'].includes(error.code))
+      return { own, edited: { file, obstacle: `yours cannot be loaded (${formatError(error)})` } };
   }
+  return { own, wins: true };
 }
 
 const textOf = (path: string): string => readTextSync(path).replaceAll('\r\n', '\n').trim();
 
-/** Whether a module, and the user's copies of those that it uses, have the bundled text. */
-function isExactCopy(root: string, file: string, specs: string, options: Settings): boolean {
-  const names = new Set([root]);
-  for (const name of names) {
-    const bundled = join(specs, `${name}.tla`);
-    if (!existsSync(bundled)) continue;
-    const text = textOf(bundled);
-    if (textOf(findNamedModule(name, file, options) ?? bundled) !== text) return false;
-    for (const used of referencedModules(text)) names.add(used);
+/** A file that cannot be read is not known to be a copy. */
+function differs(file: string, text: string): boolean {
+  try {
+    return textOf(file) !== text;
+  } catch {
+    return true;
   }
-  return true;
 }
 
-/** Lists the user's module if the run got its verdict from the bundled one. */
+/** The bundled modules among these and those that they use, by name. */
+function bundledTexts(roots: readonly string[], project: Project): ReadonlyMap<string, string> {
+  const entry = project.models.find(({ name }) => name === roots[0]);
+  const dirs = [...(entry ? [folderOf(project, entry)] : []), project.specs];
+  const texts = new Map<string, string>();
+  const names = new Set(roots);
+  for (const name of names) {
+    const file = dirs.map((dir) => join(dir, `${name}.tla`)).find(existsSync);
+    if (file === undefined) continue;
+    const text = textOf(file);
+    texts.set(name, text);
+    for (const used of referencedModules(text)) names.add(used);
+  }
+  return texts;
+}
+
+/** Lists the user's edited module if the run got its verdict from the bundled one. */
 export async function withPassedOverModule(
   report: TraceReport,
   header: Header | undefined,
   context: ValidationContext,
 ): Promise<TraceReport> {
+  // Only a model of the user's has its cfg file in the report.
+  if (report.cfg !== undefined || report.verdict === 'could not tell') return report;
   const headers = report.files.map((file) => ({ spec: report.spec, ...header, place: { file } }));
-  const found = await Promise.all(
-    [...(header ? [header] : []), ...headers].map((one) => ownModuleOf(one, context)),
-  );
-  const own = found.find(Boolean);
-  // TLC's report does not name the file. A run has the header of its mapping, or of any one of its traces.
-  const deciding = context.options.map === undefined ? found : found.slice(0, 1);
-  const isUsed =
-    report.engine === 'tlc'
-      ? deciding.every(wins)
-      : found.some((one) => one && wins(one) && report.against.startsWith(one.file));
-  if (own === undefined || isUsed || report.verdict === 'could not tell') return report;
-  const { file, obstacle = 'the header or mapping of the run is in another directory' } = own;
-  const reason = `it differs from the bundled module, which was used because ${obstacle}. To use yours, pass its model with --spec`;
-  const check = { kind: 'cfg', name: file, status: 'waived', waiver: 'left-out', reason } as const;
-  return { ...report, unchecked: [...(report.unchecked ?? []), check] };
+  for (const one of [...(header ? [header] : []), ...headers]) {
+    const { own, wins, edited } = await chooseModule(one, context);
+    const isElsewhere = wins === true && own !== undefined && !(own instanceof InputError);
+    const { file, obstacle } = isElsewhere
+      ? { file: own.named, obstacle: 'the header or mapping of the run is in another directory' }
+      : (edited ?? {});
+    if (file === undefined) continue;
+    const reason = `it differs from the bundled module, which was used because ${obstacle}. To use yours, pass its model with --spec`;
+    const check = { kind: 'cfg', name: file, status: 'waived', waiver: 'left-out', reason } as const;
+    return { ...report, unchecked: [...(report.unchecked ?? []), check] };
+  }
+  return report;
 }

@@ -15,11 +15,12 @@ import {
 } from '@synod/models/internal';
 import { getOrCreate, type Model } from '@synod/state-space/internal';
 import { type Config, InputError, key } from '@synod/tla';
-import type { Trace, TraceValidator } from '@synod/trace-validation/internal';
+import type { Trace, TraceReport, TraceValidator } from '@synod/trace-validation/internal';
 import type { TlcModel } from '@synod/trace-validation/node/internal';
 import type { ValidationContext } from '../context.js';
 import type { Settings } from '../options.js';
-import { findNamedModule, ownModuleOf, wins } from './choose-module.js';
+import { chooseModule } from './choose-module.js';
+import { cfgOf, type OwnModel } from './find-models.js';
 import { currentModelName, withCurrentModel } from './renamed-model.js';
 
 /** The model that a trace is validated against. */
@@ -30,10 +31,17 @@ export type Target = Model | TraceValidator;
  * specification written in TypeScript, `spec` a compiled TLA+ specification, and `tlc` runs TLC.
  */
 export type EngineChoice =
-  | { readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target }
+  | ({ readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target } & OwnCfg)
   | TlcChoice;
 
-export interface TlcChoice {
+/** Set if the model is the user's. */
+type OwnCfg = Pick<TraceReport, 'cfg'>;
+
+export function withCfg(report: TraceReport, { cfg }: OwnCfg): TraceReport {
+  return cfg === undefined ? report : { ...report, cfg };
+}
+
+export interface TlcChoice extends OwnCfg {
   readonly engine: 'tlc';
   readonly model: TlcModel;
   /** If available, a target with which another engine can explain a divergence found by TLC. */
@@ -51,9 +59,16 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
   const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
     getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
-  const chooseOwn = (file: string, opened?: Model): Promise<EngineChoice> => {
-    const own = { ...options, spec: file };
-    return chooseForUserFiles(own, () => once(file, async () => opened ?? openSelected(host, own, expired)));
+  const chooseOwn = (model: OwnModel | InputError, opened?: Model): Promise<EngineChoice> => {
+    if (model instanceof InputError) throw model;
+    const own = {
+      ...options,
+      spec: model.spec,
+      library: model.library,
+      ...(model.cfg && { cfg: model.cfg }),
+    };
+    const open = async (): Promise<Model> => opened ?? openSelected(host, own, expired);
+    return chooseForUserFiles(own, () => once(JSON.stringify([own.spec, own.cfg]), open));
   };
   return async (trace) => {
     // The ReplicatedLog runs that `--engine window` supports are separated and validated before this point.
@@ -64,11 +79,11 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
       const open = (): Promise<Model> => openSelected(host, named, expired);
       return chooseForUserFiles(named, () => once(`user ${named.spec}`, open));
     }
-    const own = await ownModuleOf(trace.header, context);
-    if (own && wins(own)) return chooseOwn(own.file, own.model);
+    const { own, wins, opened } = await chooseModule(trace.header, context);
+    if (own !== undefined && wins === true) return chooseOwn(own, opened);
     if (options.constant !== undefined) {
       const refusal = new InputError('options', '--constant needs your own module: name it with --spec');
-      return chooseOwn(namedModule(trace, options, refusal));
+      return chooseOwn(ownOr(refusal, own, trace, options));
     }
     const project = await host.openProject();
     const name = currentModelName(options.model ?? trace.header.model, trace);
@@ -84,7 +99,7 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
     if (fitted !== undefined) return fitted;
     if (name === undefined) {
       const module = await bundledModuleOf(trace, engine);
-      if (module instanceof InputError) return chooseOwn(namedModule(trace, options, module));
+      if (module instanceof InputError) return chooseOwn(ownOr(module, own, trace, options));
       return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
@@ -124,14 +139,25 @@ async function compileBundled(
 }
 
 async function chooseForUserFiles(options: Settings, open: () => Promise<Target>): Promise<EngineChoice> {
-  const { graph, engine = graph === undefined ? 'spec' : 'graph' } = options;
+  const { graph, spec, engine = graph === undefined ? 'spec' : 'graph' } = options;
+  // An export has the cfg file that TLC used, and a plain dump has none.
+  const cfg =
+    spec === undefined || (graph !== undefined && engine !== 'tlc')
+      ? options.cfg
+      : cfgOf({ ...options, spec });
+  const named = cfg === undefined ? {} : { cfg };
   if (engine === 'tlc')
-    return { engine, model: userTlcModel(options), target: graph === undefined ? undefined : await open() };
+    return {
+      engine,
+      model: userTlcModel(options),
+      target: graph === undefined ? undefined : await open(),
+      ...named,
+    };
   if (engine === 'window' || (graph === undefined && engine !== 'spec')) {
     const message = `--engine ${engine} cannot be used with --spec alone; omit --engine to compile the specification`;
     throw new InputError('options', message);
   }
-  return { engine, target: withDisplayName(await open(), engine) };
+  return { engine, target: withDisplayName(await open(), engine), ...named };
 }
 
 /** Lets TLC or its export validate a run whose constants are not those of a bundled model. */
@@ -175,16 +201,16 @@ async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): P
   return new InputError(error.code, message, error.place);
 }
 
-function namedModule({ header }: Trace, options: Settings, otherwise: InputError): string {
-  const { spec = '' } = header;
-  const file = findNamedModule(spec, header.place.file ?? '', options);
-  if (!/^\w+$/.test(spec) || options.ballots !== undefined) throw otherwise;
-  if (file !== undefined) return file;
-  throw new InputError(
-    otherwise.code,
-    `${otherwise.message}. There is no ${spec}.tla beside it, or in a --library`,
-    otherwise.place,
-  );
+/** The user's model, for a trace that no bundled one can validate. */
+function ownOr(
+  refusal: InputError,
+  own: OwnModel | InputError | undefined,
+  { header: { spec = '' } }: Trace,
+  { ballots }: Settings,
+): OwnModel | InputError {
+  if (!/^\w+$/.test(spec) || ballots !== undefined) return refusal;
+  const message = `${refusal.message}. There is no ${spec}.tla beside it, or in a --library`;
+  return own ?? new InputError(refusal.code, message, refusal.place);
 }
 
 /** Whether a trace is validated against Raft.tla with its own constants, instead of those of a model. */

@@ -1,6 +1,7 @@
 // The one place that decides which engine validates an input.
 
 import type { TraceReport } from '@synod/trace-validation/internal';
+import { withSeparateProcesses } from '../conclude/separate-processes.js';
 import type { EngineContext, Findings, Following } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
 import { followLogRun, validateLogRuns } from '../run/log-runs.js';
@@ -8,7 +9,7 @@ import { followObservedRun, observedSpecs, validateObservedRuns } from '../run/o
 import { logsToStream, validatePartitionedLogs } from '../run/partitioned-logs.js';
 import { rejectFollowedSegment, validateSegmentFiles } from '../run/segments.js';
 import { searchExecutions } from '../run/validate-executions.js';
-import { ownModuleOf, wins, withPassedOverModule } from './choose-module.js';
+import { chooseModule, withPassedOverModule } from './choose-module.js';
 import {
   assertSupported,
   givenOptions,
@@ -108,7 +109,7 @@ async function chooseEngines(
 ): Promise<ReadonlyMap<TraceEngine, Inputs>> {
   const withOwnModule = new Set<ClassifiedInput>();
   for (const input of inputs)
-    if (input.header && wins(await ownModuleOf(input.header, context))) withOwnModule.add(input);
+    if (input.header && (await chooseModule(input.header, context)).wins === true) withOwnModule.add(input);
   const needsSpec = (input: ClassifiedInput): boolean =>
     context.options.together === true ? withOwnModule.size > 0 : withOwnModule.has(input);
   const remaining = new Set(inputs);
@@ -147,7 +148,7 @@ export async function validateInputs(inputs: Inputs, context: EngineContext): Pr
     }
     for (const skipped of found.skippedFiles) skippedFiles.push(skipped);
   }
-  return { executions, skippedFiles };
+  return { executions: await withSeparateProcesses(executions, inputs, context), skippedFiles };
 }
 
 /** Validates a growing input with the engine that it would get if it were complete. */

@@ -8,10 +8,10 @@ export function concludeReports(
   skipped: readonly SkippedFile[],
   strict: boolean,
   shard?: ShardReport,
+  // A store's trace has a report per configuration, and a configuration may have no events.
+  events: number = reports.reduce((sum, { matched }) => sum + matched, 0),
 ): Conclusion {
   const checklist = new Checklist();
-  // A store's trace has a report per configuration, and a configuration may have no events.
-  const events = reports.reduce((sum, { matched }) => sum + matched, 0);
   for (const report of reports) {
     recordTrace(checklist, report, events);
     for (const check of uncheckedOf(report)) {

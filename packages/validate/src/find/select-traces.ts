@@ -53,7 +53,10 @@ async function inspect(file: string): Promise<Content> {
   // A header that is torn or invalid still shows what the file is.
   const start = await peekStart(input).finally(() => input.close());
   const hasVersion = /^\s*\{(?:\s*|.*"spec".*)"trace"\s*:\s*"?\d/.test(start);
-  const isMisspelt = /^\s*\{\s*"\w+"\s*:\s*"?1"?\s*,\s*"spec"\s*:\s*"/.test(start);
+  // A file of settings may start in the same way, but no record follows.
+  const isMisspelt =
+    /^\s*\{\s*"\w+"\s*:\s*"?1"?\s*,\s*"spec"\s*:\s*"/.test(start) &&
+    (hasTraceExtension(file) || /\}\s*\n\s*\{/.test(start));
   if (hasVersion || isMisspelt || (hasTraceExtension(file) && /^\s*\{\s*"trace"/.test(start))) return 'trace';
   const hasEvent = /^\s*\{.*"action"\s*:/m.test(start);
   if (nonTraceReason === undefined) return hasEvent ? 'damaged' : 'unreadable';

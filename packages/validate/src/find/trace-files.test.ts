@@ -33,7 +33,7 @@ describe('expanding a directory', () => {
   write('b/c/used.json', '.git/x.json', 'node_modules/x/package.json', '.DS_Store', 'a/.a1.clocks');
   writeFileSync(join(dir, 'a/report.json'), '{"format":1}');
   symlinkSync('..', join(dir, 'b/up'));
-  symlinkSync('../../b', join(dir, 'a/link'));
+  symlinkSync('../b', join(dir, 'a/link'));
   const expanded = traceFiles([dir], [join(dir, 'b/c/used.json'), undefined]);
   const inFolder = (files: readonly string[]): readonly string[] => files.map((file) => relative(dir, file));
 

@@ -8,7 +8,7 @@ import {
   type TraceSource,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
-import type { Target } from '../choose/choose-target.js';
+import { type Target, withCfg } from '../choose/choose-target.js';
 import { watchDecisions } from '../conclude/decisions.js';
 import {
   type EngineContext,
@@ -76,7 +76,7 @@ export async function validatePartitionedLogs(
     all.push(report);
     if (error !== undefined && nonTraceCodes.has(error.code) && context.ambiguousFiles.has(file))
       skipped.push(...log.files.map((part) => ({ file: part, reason: error.message })));
-    else executions.push(report);
+    else executions.push(withCfg(report, choice));
   }
   // If no file is a log, their reports say why.
   return executions.length === 0

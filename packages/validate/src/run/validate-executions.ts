@@ -11,6 +11,7 @@ import {
   type TraceReport,
   traceReportFields,
 } from '@synod/trace-validation/internal';
+import { withCfg } from '../choose/choose-target.js';
 import { withUncheckedDecisions } from '../conclude/decisions.js';
 import { FileSpans } from '../conclude/file-spans.js';
 import { withSafeDeviation } from '../conclude/safe-deviation.js';
@@ -64,7 +65,9 @@ export async function searchExecutions(
     if ('error' in result)
       reports.push(unreadableReport({ files: result.files }, result.error, defaultEngine(options)));
     else if ('execution' in result)
-      reports.push(await amend(tlcReports.shift() as TraceReport, result.execution.trace, context));
+      reports.push(
+        await amend(withCfg(tlcReports.shift() as TraceReport, result), result.execution.trace, context),
+      );
     else reports.push(result);
   }
   return { executions: spans.amend(reports), skippedFiles: skipped };
@@ -86,7 +89,10 @@ async function validateExecution(
   if (choice.engine === 'tlc') return { execution, ...choice };
   const planOptions = { ...reportOptions(options, search), events: eventCount(trace) };
   if (planRun(trace.header, choice.target, planOptions).mode === 'stream')
-    return validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context);
+    return withCfg(
+      await validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context),
+      choice,
+    );
   let states: ModelValidation | undefined;
   const found = reportInMemory(trace, {
     model: choice.target,
@@ -98,7 +104,7 @@ async function validateExecution(
       onJudged: (result) => void (states = result),
     },
   });
-  const report = await amend(found, trace, context, states);
+  const report = await amend(withCfg(found, choice), trace, context, states);
   host.onValidated?.(report, states);
   return report;
 }
@@ -109,7 +115,7 @@ async function validateStream(run: RunStream, context: ValidationContext): Promi
   const choice = await sharedTargetChooser(context)({ ...log, events: [] }).catch(asInputError);
   if (!(choice instanceof InputError)) {
     if (choice.engine === 'tlc') throw new Error('expected a trace for TLC to be read whole');
-    return validateLongRun(run, choice, context);
+    return withCfg(await validateLongRun(run, choice, context), choice);
   }
   if (selectsTarget(context.options)) return choice;
   let events = 0;

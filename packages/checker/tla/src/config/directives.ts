@@ -11,13 +11,14 @@ export interface Directive {
 export type Directives = Partial<Record<'expect' | 'module', Directive>>;
 
 const usage =
-  'Write "\\* synod: expect NAME", "\\* synod: expect NAME or NAME" or "\\* synod: module NAME", with nothing else in the comment.';
+  'Write "\\* synod: expect NAME", "\\* synod: expect NAME or NAME", "\\* synod: module NAME" or "\\* synod: module NAME, NAME", with nothing else in the comment.';
 
 /** @throws InputError `directive` for one that is misspelt or repeated, and `cfg` if the text has no valid tokens */
 export function parseDirectives(text: string, file: string): Directives {
   const directives: Directives = {};
   tokenize(configText(text, file), file, (comment, place) => {
-    const [, name, value = ''] = /^\\\*\s*synod:\s*(\w+)\s+(\S+(?:\s+or\s+\S+)*)\s*$/.exec(comment) ?? [];
+    const [, name, value = ''] =
+      /^\\\*\s*synod:\s*(\w+)\s+(\S+(?:(?:\s+or|(?<=,))\s+\S+)*)\s*$/.exec(comment) ?? [];
     if (name === 'expect' || name === 'module') {
       if (name in directives)
         throw new InputError('directive', `A cfg file can have only one "synod: ${name}".`, place);

@@ -11,6 +11,8 @@ export interface TraceReport {
   readonly spec: string;
   /** The model or graph that the trace was validated against. */
   readonly against: string;
+  /** The cfg file of that model, if the model is yours, and was opened from files. */
+  readonly cfg?: string;
   readonly engine: 'graph' | 'model' | 'spec' | 'tlc' | 'window';
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   /** Why the result is inconclusive (`could not tell`), or why the trace diverges if no single event is the cause. */

@@ -9,7 +9,7 @@ import {
   type TraceReport,
   type TraceStream,
 } from '@synod/trace-validation/internal';
-import { createTargetChooser, type Target } from '../../choose/choose-target.js';
+import { createTargetChooser, type Target, withCfg } from '../../choose/choose-target.js';
 import { watchDecisions } from '../../conclude/decisions.js';
 import { withSafeDeviation } from '../../conclude/safe-deviation.js';
 import {
@@ -33,11 +33,13 @@ export async function followSearch(
 ): Promise<TraceReport> {
   const stream = await openTraceStream(context.mapping, sourceOf(input));
   const { header } = stream;
-  const { target, engine } = await createTargetChooser(context)({ header, events: [], warnings: [] });
+  const choice = await createTargetChooser(context)({ header, events: [], warnings: [] });
+  const { target, engine } = choice;
   if (target === undefined)
     throw new InputError('options', '--follow requires a state graph or a model: specify one');
   const followEvents = header.partition === undefined ? followRun : followInstances;
-  return followEvents({ ...following, file: input.path, name: input.name, stream, target, engine }, context);
+  const log = { ...following, file: input.path, name: input.name, stream, target, engine };
+  return withCfg(await followEvents(log, context), choice);
 }
 
 interface FollowedLog extends Following {
