@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option, type ParseOptionsResult } from 'commander';
 import { reportRequest } from './checker/reports/request.js';
-import { commonCommands, summaries } from './command-table.js';
+import { commonCommands, findCommandName, summaries, versionFlags } from './command-table.js';
 import { scanArguments } from './terminal/arguments.js';
 import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
 import { findOverrides, type Override } from './terminal/overridden.js';
@@ -32,12 +32,22 @@ class RootCommand extends Command {
   constructor(name: string) {
     super(name);
     this.hook('preAction', (_, command) => this.#prepare(command));
+    this.on('option:version', () => this.#rejectOtherMeanings());
   }
 
   override parseOptions(args: string[]): ParseOptionsResult {
     this.#args = [...args];
     this.#overridden = findOverrides(scanArguments(this, args).options);
     return super.parseOptions(args);
+  }
+
+  /** Commander would print the version and exit with 0 without a check for TLC's `-view`, and for `-v` as in "verbose". */
+  #rejectOtherMeanings(): void {
+    const flag = this.#args.find((word) => word.startsWith('-v') || word === '--version') ?? '--version';
+    // The parent of a mounted command keeps the operands.
+    const hasCommand = findCommandName(this.parent?.args.slice(1) ?? this.#args) !== undefined;
+    if (versionFlags.includes(flag) || (flag === '-v' && !hasCommand)) return;
+    throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
   }
 
   async #prepare(command: Command): Promise<void> {

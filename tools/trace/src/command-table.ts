@@ -138,5 +138,12 @@ export function findCommandName(args: readonly string[]): string | undefined {
   return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--project');
 }
 
+/** Whether the files and options must be looked at to know which command runs. */
+export function needsPlan(args: readonly string[]): boolean {
+  const name = findCommandName(args);
+  return name === 'check' || (name === 'validate' && args.some((word) => /^--models(?:=|$)/.test(word)));
+}
+
 export const helpFlags: readonly string[] = ['-h', '--help'];
-export const versionFlags: readonly string[] = ['-v', '-version', '--version'];
+/** These mean the same after a command, unlike `-v`. */
+export const versionFlags: readonly string[] = ['-version', '--version'];

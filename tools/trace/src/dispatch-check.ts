@@ -2,12 +2,7 @@ import type { Command } from 'commander';
 import { parseCheck } from './check-request.js';
 import { type Plan, planCheck } from './checker/models/plan.js';
 import { findFiles } from './checker/models/survey.js';
-
-const commands = {
-  check: ['check'],
-  explore: ['explore'],
-  validate: ['validate', '--strict', '--invariants'],
-} as const;
+import { findCommandName } from './command-table.js';
 
 /** What `synod check` is to do, and the arguments of the command that does it. It is plain data, for another thread. */
 export interface Dispatch {
@@ -18,17 +13,20 @@ export interface Dispatch {
 /** @throws CommanderError or InputError if the options and the files do not fit together */
 export async function dispatchCheck(args: readonly string[]): Promise<Dispatch> {
   const request = await parseCheck(args);
-  const position = args.findIndex((word, index) => word === 'check' && args[index - 1] !== '--project');
-  if ('command' in request)
-    return { args: args.toSpliced(position, 1, ...commands[request.command]), plan: undefined };
-  const plan = planCheck(request, await findFiles(request));
-  return { args: args.toSpliced(position, 1, ...commands[plan.command]), plan };
+  const plan = 'command' in request ? undefined : planCheck(request, await findFiles(request));
+  const { command } = plan ?? (request as Pick<Plan, 'command'>);
+  const typed = findCommandName(args);
+  const position = args.findIndex((word, index) => word === typed && args[index - 1] !== '--project');
+  const hasTraces = command === 'validate' || 'ownTraces' in request;
+  const implied = typed === 'check' && hasTraces ? ['--strict', '--invariants'] : [];
+  return { args: args.toSpliced(position, 1, command, ...implied), plan };
 }
 
 /** Hands the plan to the handler of the command that runs. */
 export function passPlan(synod: Command, { plan }: Dispatch): void {
   synod.hook('preAction', (_, command) => {
     if (command.name() === 'check') command.setOptionValue('plan', plan);
-    else if (command.name() in commands) command.setOptionValue('leftOut', plan?.leftOut);
+    else if (['explore', 'validate'].includes(command.name()))
+      command.setOptionValue('leftOut', plan?.leftOut);
   });
 }

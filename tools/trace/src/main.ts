@@ -1,7 +1,13 @@
 #!/usr/bin/env node
 import { url as inspectorUrl } from 'node:inspector';
 import { reportRequest } from './checker/reports/request.js';
-import { findCommandName, helpFlags, memoryIntensiveCommands, versionFlags } from './command-table.js';
+import {
+  findCommandName,
+  helpFlags,
+  memoryIntensiveCommands,
+  needsPlan,
+  versionFlags,
+} from './command-table.js';
 import type { Dispatch } from './dispatch-check.js';
 import { namedFds } from './terminal/supervisor.js';
 
@@ -25,7 +31,7 @@ if (request?.files.length && ![...helpFlags, ...versionFlags].some((flag) => req
 // `check FILE` runs as the command that it stands for.
 const args = process.argv.slice(2);
 let dispatch: Dispatch | undefined;
-if (findCommandName(args) === 'check') {
+if (needsPlan(args)) {
   const { dispatchCheck } = await import('./dispatch-check.js');
   // After an error, `run` meets it again, and reports it.
   dispatch = await dispatchCheck(args).catch(() => undefined);

@@ -1,14 +1,7 @@
-import type { EventEmitter } from 'node:events';
 import { type Command, CommanderError } from 'commander';
 import { isGitHub, reportRequest } from './checker/reports/request.js';
 import { commandLine } from './command-line.js';
-import {
-  checkingCommands,
-  commandLoaders,
-  findCommandName,
-  helpFlags,
-  versionFlags,
-} from './command-table.js';
+import { checkingCommands, commandLoaders, findCommandName, helpFlags, needsPlan } from './command-table.js';
 import type { Dispatch } from './dispatch-check.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 
@@ -49,9 +42,8 @@ export async function run(planned?: Dispatch, onPrint?: () => void): Promise<voi
   const { synod, define } = commandLine((exitCode) => {
     process.exitCode = exitCode;
   }, listAll);
-  rejectVersionPrefix(synod, args);
   try {
-    if (findCommandName(args) === 'check') {
+    if (needsPlan(args)) {
       const { dispatchCheck, passPlan } = await import('./dispatch-check.js');
       const dispatch = planned ?? (await dispatchCheck(args));
       passPlan(synod, dispatch);
@@ -75,15 +67,6 @@ export async function run(planned?: Dispatch, onPrint?: () => void): Promise<voi
       hasPrintedJson,
     );
   }
-}
-
-/** Commander reads TLC's `-view` as `-v -iew`, and would print the version and exit with 0 without checking anything. */
-function rejectVersionPrefix(synod: Command, args: readonly string[]): void {
-  const flag = args.find((argument) => argument.startsWith('-v') || argument === '--version');
-  if (flag === undefined || versionFlags.includes(flag)) return;
-  (synod as Command & EventEmitter).prependListener('option:version', () => {
-    throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
-  });
 }
 
 /**

@@ -76,10 +76,18 @@ export interface ChildEnd {
   readonly isOutOfMemory: boolean;
 }
 
+/** With `node -e`, the child would run the caller's script instead of its entry, and so start another child, without end. */
+function nodeOptions(): readonly string[] {
+  const runsScript = (word = ''): boolean => /^(?:-e|-p|-pe|--eval|--print|--input-type)$/.test(word);
+  return process.execArgv.filter(
+    (word, index, all) => !runsScript(word.split('=', 1)[0]) && !runsScript(all[index - 1]),
+  );
+}
+
 export async function runChild(options: ChildOptions): Promise<ChildEnd> {
   const { entry = fileURLToPath(new URL('./supervised-process.js', import.meta.url)) } = options;
   const { argv, abandon, input, subject, onResult } = options;
-  const args = [...process.execArgv, entry, String(process.pid), ...argv];
+  const args = [...nodeOptions(), entry, String(process.pid), ...argv];
   const child = spawn(process.execPath, args, {
     stdio: childStdio(input === undefined ? 'inherit' : 'pipe'),
   });

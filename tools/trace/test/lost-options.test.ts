@@ -60,7 +60,10 @@ describe.each(commands)('synod %s', (name, command) => {
   );
 
   it('has its report files replaced on every exit', () => {
-    const flags = flagsOf(command).filter((flag) => flag === '--junit' || flag === '--html');
+    const flags = flagsOf(command)
+      .filter((flag) => flag === '--junit' || flag === '--html')
+      .toSorted()
+      .toReversed();
     const request = reportRequest([...words, ...flags.flatMap((flag) => [flag, 'file'])]);
     expect((request?.files ?? []).map(({ flag }) => flag)).toEqual(flags);
   });

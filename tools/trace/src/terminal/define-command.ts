@@ -19,7 +19,8 @@ export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 /**
  * Defines a command's description, arguments, options and examples from its help text, one per line. An option's line
  * also determines its parsing: the value's placeholder selects the parser, "(required)" makes the option mandatory,
- * "(hidden)" omits it from the help, and "(formerly --name)" keeps an old name as a hidden alias.
+ * "(hidden)" omits it from the help, "(formerly --name)" keeps an old name as a hidden alias, and a last "[tag, tag]"
+ * tells `synod check` how to take it over.
  *
  * @param overrides adjustments by option name, for settings that the help text cannot express
  */
@@ -103,7 +104,19 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   path: (path, previous = []) => [...(previous as readonly string[]), path],
 };
 
-function createOption(flags: string, description: string): Option {
+/**
+ * `synod check` has every option of `explore` for its models, and of `validate` for its traces. Its help lists the
+ * `common` ones. One that is `alone` needs that command itself, and one that `selects` says which traces are meant.
+ */
+export type Tag = 'common' | 'alone' | 'selects';
+
+const tagsByOption = new WeakMap<Option, readonly string[]>();
+
+export const hasTag = (option: Option | undefined, tag: Tag): boolean =>
+  option !== undefined && tagsByOption.get(option)?.includes(tag) === true;
+
+function createOption(flags: string, text: string): Option {
+  const [, description = text, tags = ''] = /^(.*) \[((?:common|alone|selects|, )+)\]$/.exec(text) ?? [];
   const formerName = /\(formerly --(\w+)\)$/.exec(description)?.[1];
   const option = new Option(
     formerName === undefined ? flags : `--${formerName}, ${flags}`,
@@ -113,19 +126,20 @@ function createOption(flags: string, description: string): Option {
     .hideHelp(description.endsWith(' (hidden)'));
   const parser = parsers[/<([a-z/=]+)>/.exec(flags)?.[1] ?? ''];
   if (parser !== undefined) option.argParser(parser);
+  tagsByOption.set(option, tags.split(', '));
   // The help shows only the new name.
   return formerName === undefined ? option : Object.assign(option, { flags });
 }
 
 const specificationHelp = `
---spec <file>        TLA+ module (NAME.tla)
---model <name>       bundled model; "synod models" lists them
+--spec <file>        TLA+ module (NAME.tla) [common, selects]
+--model <name>       bundled model; "synod models" lists them [selects]
 --fresh              with --model: reload the model instead of using the cache
 --cfg <file>         TLC cfg file (default: NAME.cfg next to NAME.tla; no default for a TLC dump)
 --constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated
 --library <path>     additional directory or jar to search for modules; can be repeated
 --events <events>    the actions that the program knows, such as 'Fail, Assign(ticket, agent)'; can be repeated
---graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file
+--graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file [selects]
 --tlc-output <file>  with --graph: TLC's console output, used to determine whether the graph is complete (formerly --log)
 --variables <names>  with --graph: comma-separated variable names, in order, if the graph does not name them`;
 

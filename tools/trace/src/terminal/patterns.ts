@@ -4,7 +4,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, parse, relative, resolve, sep } from 'node:path';
 import { InputError } from '@synod/tla';
 
-export const isPattern = (path: string): boolean => /[*?]|\[.+\]/.test(path) && !existsSync(path);
+export const isPattern = (path: string): boolean => /[*?]|\[.+\]|\{.*,.*\}/.test(path) && !existsSync(path);
 
 export const isDirectory = (path: string): boolean =>
   existsSync(path) && statSync(path, { bigint: true }).isDirectory();
@@ -24,16 +24,40 @@ export function expandPatterns(
   const seen = new Set(paths.map((path) => resolve(path)));
   return paths.flatMap((path) => {
     if (!isPattern(path)) return [path];
-    const { root } = parse(path);
-    const parts = partsOf(path.slice(root.length));
-    const found = parts.reduce((dirs, part) => dirs.flatMap((dir) => matchesIn(dir, part)), [root || '.']);
+    const literal = matchesOf(path);
+    // As in a shell, an alternative without wildcards is a name, so a missing file is an error.
     const matches = (
-      parts.includes('**') ? found.flatMap(descendants).filter((file) => !isDirectory(file)) : found
+      literal.length > 0
+        ? literal
+        : alternatives(path).flatMap((one) => (isPattern(one) ? matchesOf(one) : one))
     ).filter(accepts);
     if (matches.length === 0) throw new InputError('no-file', `no file matches ${path}`);
     return matches.filter((match) => !seen.has(resolve(match)) && seen.add(resolve(match)));
   });
 }
+
+function matchesOf(pattern: string): readonly string[] {
+  const { root } = parse(pattern);
+  const parts = partsOf(pattern.slice(root.length));
+  const found = parts.reduce((dirs, part) => dirs.flatMap((dir) => matchesIn(dir, part)), [root || '.']);
+  return parts.includes('**') ? found.flatMap(descendants).filter((file) => !isDirectory(file)) : found;
+}
+
+const maxAlternatives = 1000;
+
+/** Expands `{a,b}`, innermost braces first. */
+function alternatives(pattern: string): readonly string[] {
+  const [, before, list, after] = /^(.*)\{([^{}]*,[^{}]*)\}(.*)$/s.exec(pattern) ?? [];
+  if (list === undefined) return [pattern];
+  const all = list.split(',').flatMap((one) => alternatives(`${before}${one}${after}`));
+  if (all.length <= maxAlternatives) return all;
+  throw new InputError('options', `a pattern can have at most ${maxAlternatives} alternatives in braces`);
+}
+
+/** Keeps one spelling of each path. */
+export const distinctPaths = (paths: readonly string[]): readonly string[] => [
+  ...new Map(paths.map((path) => [resolve(path), path])).values(),
+];
 
 /** As in the path filters of a workflow, `**.json` matches at any depth. */
 function partsOf(pattern: string): readonly string[] {
@@ -48,7 +72,7 @@ function partsOf(pattern: string): readonly string[] {
  * at any depth, and any other is relative to the working directory.
  */
 export function exclusionTest(patterns: readonly string[] = []): (file: string) => boolean {
-  const expressions = patterns.filter(Boolean).map((pattern) => {
+  const expressions = [...patterns, ...patterns.flatMap(alternatives)].filter(Boolean).map((pattern) => {
     const isName = !partsOf(pattern).slice(1).some(Boolean);
     const parts = [...(isName ? ['**'] : []), ...partsOf(relative('.', pattern))];
     // `dir/**` is what a directory contains, and never a file called dir.

@@ -6,36 +6,36 @@ export const addExplore: CommandDefinition = defineCheckingCommand(
   `
 Model-check a TLA+ specification: explore all reachable states, and check the invariants and properties listed in its cfg file. Exit codes: 0 no violation, 1 violation found (a counterexample is printed, by default the shortest), 2 inconclusive or error.
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model
---cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
---constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated
---library <path>          additional directory or jar to search for modules; can be repeated
+--cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla) [common]
+--constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated [common]
+--library <path>          additional directory or jar to search for modules; can be repeated [common]
 --invariant <formula>     also check this invariant, a definition's name or an expression; can be repeated
 --no-deadlock             allow states without a successor, like CHECK_DEADLOCK FALSE or TLC's -deadlock
---watch                   check again whenever a module or the cfg file is saved, until Ctrl-C
+--watch                   check again whenever a module or the cfg file is saved, until Ctrl-C [alone]
 --check <checks>          comma-separated checks to run: invariants, refinement (the cfg file's PROPERTY entries), or none
 --tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
 --depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; useful for trace validation specifications that stop at the first matching behaviour; counterexamples may not be the shortest
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
 --symmetry                enable symmetry reduction over model values; SYMMETRY in the cfg file works without this option
---always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE
---without <actions>       with --always-possible: actions that may occur but must not be needed to reach that state, such as crashes
---unfair                  for each liveness property: show a cycle that would violate it, and the fairness condition that excludes the cycle
+--always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE [alone]
+--without <actions>       with --always-possible: actions that may occur but must not be needed to reach that state, such as crashes [alone]
+--unfair                  for each liveness property: show a cycle that would violate it, and the fairness condition that excludes the cycle [alone]
 --continue                after a violation, search again without that check; reports each violated invariant and property, and a deadlock
 --coverage                print the number of steps that each action took
---until <formula>         instead of checking, find the shortest path to a state in which this definition or expression is TRUE; exit with 0 if there is one, 1 if not
+--until <formula>         instead of checking, find the shortest path to a state in which this definition or expression is TRUE; exit with 0 if there is one, 1 if not [alone]
 --limit <n>               stop after this many distinct states
 --memory <percent>        percentage of the machine's memory that the states may fill (default: 50)
---timeout <seconds>       stop after this many seconds
+--timeout <seconds>       stop each search after this many seconds [common]
 --engine <name>           synod (the default), or tlc, which keeps its states on disk and so can check a model that exceeds memory; requires Java
---checkpoint <dir>        with --engine tlc: keep the states in this directory, and write checkpoints there
---checkpoint-every <minutes>  with --checkpoint: time between checkpoints (default: 30)
---recover                 with --checkpoint: continue from the last checkpoint
---distributed <address>   with --engine tlc: listen on this IP[:PORT] for "synod tlc-worker", without authentication; properties are not checked
+--checkpoint <dir>        with --engine tlc: keep the states in this directory, and write checkpoints there [alone]
+--checkpoint-every <minutes>  with --checkpoint: time between checkpoints (default: 30) [alone]
+--recover                 with --checkpoint: continue from the last checkpoint [alone]
+--distributed <address>   with --engine tlc: listen on this IP[:PORT] for "synod tlc-worker", without authentication; properties are not checked [alone]
 --json                    print the result as JSON
 --junit <file>            write a JUnit XML report to this file
---html <file>             write an HTML report with the specification and any counterexample
---save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay"
+--html <file>             write an HTML report with any counterexample [common]
+--save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay" [alone]
 --simulate                run random walks instead of an exhaustive search; can find violations in very large models, but cannot prove their absence
 --duration <seconds>      with --simulate: take guided walks on all cores for this long, and pass if they find no violation
 --walks <n>               with --simulate: number of walks (default: 1000, or no limit with --duration)

@@ -1,80 +1,66 @@
-// Validates the traces that lie among the models, each against the module that it names.
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { denyWaivers } from '@synod/checklist/internal';
-import { denyInReport } from '@synod/conformance/internal';
+// Validates the traces of a command that also checks models, and gives each run a row.
+import { Checklist, denyWaivers } from '@synod/checklist/internal';
 import { escapeInvisible } from '@synod/conformance/text';
+import { openProject } from '@synod/models/internal';
 import { counted } from '@synod/tla';
 import type { TraceReport } from '@synod/validate';
-import { concludeReports, concludeTraces } from '@synod/validate/internal';
+import { concludeReports, type SkippedFile } from '@synod/validate/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';
-import type { ExploreFlags } from '../explore/flags.js';
 import { brokenRuleText } from '../validate/broken-rules.js';
-import { annotations, junitCases } from '../validate/ci-reports.js';
-import { nameOf } from './find-models.js';
-import { type Row, undecidedRow } from './row.js';
+import { annotations, junitCases, skippedFileAnnotations } from '../validate/ci-reports.js';
+import type { ValidateOptions } from '../validate/command.js';
+import { validatePaths } from '../validate/handler.js';
+import type { TracesJob } from './job.js';
+import { type JobResult, type Row, undecidedRow } from './row.js';
 
-export async function checkTraces(
-  traces: readonly string[],
-  modules: readonly string[],
-  { library = [], constant, timeout, deny }: ExploreFlags,
-): Promise<readonly Row[]> {
-  // If two modules have one name, a trace could mean either, so their directories are not searched.
-  const twins = modules.filter((file) =>
-    modules.some((other) => other !== file && nameOf(other) === nameOf(file)),
+export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promise<JobResult> {
+  const { library = [], constant = [], deny = [], timeout, html, color } = flags;
+  const shared = { library, constant, deny, color, ...(timeout && { timeout }), ...(html && { html }) };
+  const options = job.hasOwnOptions ? flags : { ...shared, strict: true, invariants: true };
+  const { result, viewerTraces } = await validatePaths(
+    () => openProject(job.project),
+    job.traces,
+    options,
+    job,
   );
-  const unsearched = modules.filter((file) => twins.some((twin) => dirname(twin) === dirname(file)));
-  const dirs = new Set(modules.filter((file) => !unsearched.includes(file)).map((file) => dirname(file)));
-  const { executions, skippedFiles } = await concludeTraces(traces, {
-    strict: true,
-    invariants: true,
-    libraries: [...library, ...dirs],
-    timeoutMs: timeout === undefined ? undefined : timeout * 1000,
-    constant,
-    deny,
-  });
+  const { executions, skippedFiles, shard } = result;
   const isAlone = executions.length === 1;
-  const rows = executions.map((found): Row => {
-    const searched = [...library, ...found.files.map((file) => dirname(file))];
-    const report = denyInReport(withUnsearchedModules(found, unsearched, searched), { deny });
+  // Among the models, each file must have events of its own.
+  const events = job.hasOwnOptions ? executions.reduce((sum, { matched }) => sum + matched, 0) : undefined;
+  const rows = executions.map((report, index): Row => {
     const test = junitCases([report])[0] as JunitCase;
-    const outcome = `${report.verdict}, ${counted(report.events, 'event')} against ${report.against}`;
+    const model = [report.against, ...(report.cfg === undefined ? [] : [`with ${report.cfg}`])].join(', ');
+    const outcome = `${report.verdict}, ${counted(report.events, 'event')} against ${model}`;
     const rule = isAlone ? [] : escapeInvisible(brokenRuleText(report));
-    // The `not checked` lines of several runs are printed together.
-    const [noted] = isAlone ? [test] : junitCases([{ ...report, unchecked: [] }]);
+    // The row names the cfg file, and the `not checked` lines of several runs are printed together.
+    const { cfg: _, ...rest } = report;
+    const [noted] = junitCases([isAlone ? rest : { ...rest, unchecked: [] }]);
     return {
-      conclusion: denyWaivers(concludeReports([report], [], true), { deny }),
+      conclusion: denyWaivers(concludeReports([report], [], true, undefined, events), { deny }),
       outcome: report.verdict === 'could not tell' ? 'not validated' : [outcome, ...rule].join(', '),
-      reason:
-        report.verdict === 'could not tell'
-          ? report.reason?.replace(`${report.files[0]}`, '').replace(/^[:\d]+ /, '')
-          : undefined,
+      reason: report.verdict === 'could not tell' ? withoutLocation(report) : undefined,
       notes: noted?.output?.split('\n') ?? [],
       test,
       annotations: annotations([report]),
       result: report,
+      viewed: viewerTraces[index],
     };
   });
-  return [
-    ...rows,
-    ...skippedFiles.map(({ file, reason }) => ({
-      ...undecidedRow({}, 'skipped', { name: file, error: reason }),
-      reason,
-    })),
-  ];
+  const isStrict = options.strict === true || (rows.length === 0 && shard === undefined);
+  return { rows: [...rows, ...skippedFiles.map((file) => skippedRow(file, isStrict, options))], shard };
 }
 
-/** A bundled module must not stand in for the user's unnoticed. */
-function withUnsearchedModules(
-  report: TraceReport,
-  modules: readonly string[],
-  searched: readonly string[],
-): TraceReport {
-  if (searched.some((dir) => existsSync(join(dir, `${report.spec}.tla`)))) return report;
-  const reason =
-    'the trace did not use it, because a module in its directory has a namesake elsewhere. Pass that directory to --library';
-  const listed = modules
-    .filter((file) => nameOf(file) === report.spec)
-    .map((name) => ({ kind: 'cfg', name, status: 'waived', waiver: 'left-out', reason }) as const);
-  return { ...report, unchecked: [...(report.unchecked ?? []), ...listed] };
+function withoutLocation({ files: [file = ''], reason }: TraceReport): string | undefined {
+  return reason?.startsWith(`${file}:`) === true ? reason.slice(file.length).replace(/^[:\d]+ /, '') : reason;
+}
+
+function skippedRow({ file, reason }: SkippedFile, isStrict: boolean, { deny }: ValidateOptions): Row {
+  const check = { kind: 'trace', name: file } as const;
+  const checklist = new Checklist([check]);
+  checklist.waive(check, 'not-strict', reason);
+  const conclusion = checklist.conclude({ deny });
+  const row = undecidedRow({}, `skipped: ${reason}`, { name: file, error: reason });
+  if (isStrict || conclusion.verdict !== 'passed') return { ...row, reason };
+  const test = { name: file, seconds: 0, skipped: reason };
+  return { ...row, conclusion, test, annotations: skippedFileAnnotations([{ file, reason }], false) };
 }

@@ -4,6 +4,7 @@ import { defaultCfg, nameOf } from './find-models.js';
 import { filesOf, type Job } from './job.js';
 import {
   type CheckRequest,
+  distinct,
   type Files,
   type Found,
   type FoundCfg,
@@ -22,7 +23,7 @@ export interface Fates {
 
 /** Fates follow from the jobs, so a file that the plan has forgotten is left out, and listed. */
 export function fatesOf(
-  { spec, cfg, tracesOnly }: CheckRequest,
+  { spec, cfg, specCfg, tracesOnly }: CheckRequest,
   { modules, cfgs, traces, logs, closures, expectLines }: Files,
   jobs: readonly Job[],
 ): Fates {
@@ -30,7 +31,7 @@ export function fatesOf(
     new Set(roots.flatMap((root) => (root ? (closures.get(resolve(root)) ?? resolve(root)) : [])));
   const checked = new Set(jobs.flatMap(filesOf).map((file) => resolve(file)));
   const roots = jobs.flatMap((job) => (job.type === 'model' ? job.model.module : []));
-  const used = closureOf([...roots, spec, cfg ?? (spec && defaultCfg(spec))]);
+  const used = closureOf([...roots, spec, cfg ?? specCfg ?? (spec && defaultCfg(spec))]);
   const exclusions = [...modules, ...cfgs, ...traces, ...logs].filter(({ isExcluded }) => isExcluded);
   const excluded = closureOf([
     ...pathsOf(exclusions),
@@ -47,7 +48,7 @@ export function fatesOf(
     modules.some(({ file }) => nameOf(entry.file).startsWith(nameOf(file)));
   const tracePaths = pathsOf(traces);
   const groups = [
-    [cfgs.filter(mayBeModel), 'not among the arguments. Name the directory to check every model'],
+    [distinct(cfgs).filter(mayBeModel), 'not among the arguments. Name the directory to check every model'],
     [modules, 'no model uses this module. Add a cfg file, or pass it to --exclude'],
     [
       [...traces, ...logs.filter(({ file }) => !tracePaths.has(resolve(file)))],
@@ -65,7 +66,7 @@ export function fatesOf(
     .filter(({ fate }) => fate === 'left out')
     .map(({ file, reason }) => ({
       name: file,
-      reason: tracesOnly ? `with ${tracesOnly}, no model is checked` : reason,
+      reason: tracesOnly ? `with ${tracesOnly}, no model is checked. Pass it to --models` : reason,
       usedBy: spec === undefined ? usersOf(resolve(file)) : [],
     }));
   for (const [path, line] of expectLines)

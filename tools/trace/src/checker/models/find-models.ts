@@ -1,7 +1,7 @@
 // Pairs cfg files with modules.
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { InputError } from '@synod/tla';
+import { InputError, type Place } from '@synod/tla';
 import { type Directives, parseDirectives } from '@synod/tla/internal';
 import { readTextSync } from '@synod/tla/node';
 import { walkFiles } from '@synod/validate/internal';
@@ -46,28 +46,29 @@ export class ModelFinder {
     this.#modules = [...modules, ...libraries.filter(isDirectory).flatMap((dir) => this.list(dir))];
   }
 
-  /** The module of a cfg file, or why it has none. */
-  moduleOf(cfg: string): string | Error {
+  /** The module of a cfg file, or why it has none. A directive may name several. */
+  modulesOf(cfg: string): readonly (string | Error)[] {
     try {
       const { module: directive } = readDirectives(cfg);
-      const wanted = directive?.value.replace(/\.tla$/i, '');
-      const [best, ...rivals] = this.#candidates(cfg, wanted);
-      const rival = best && rivals.find((file) => realpathSync(file) !== realpathSync(best));
-      if (best !== undefined && rival === undefined) return best;
-      if (best !== undefined)
-        return new InputError(
-          'directive',
-          `its module may be ${best} or ${rival}: ${moduleRemedy('./PATH')}`,
-          {
-            file: cfg,
-          },
-        );
-      if (directive !== undefined)
-        return new InputError('directive', `cannot find the module ${wanted}.tla`, directive.place);
-      return new InputError('no-module', 'no module fits its name', { file: cfg });
+      if (directive === undefined) return [this.#moduleOf(cfg)];
+      const names = new Set(directive.value.split(/, ?/).map((name) => name.replace(/\.tla$/i, '')));
+      return Array.from(names, (name) => this.#moduleOf(cfg, name, directive.place));
     } catch (error) {
-      return error as Error;
+      return [error as Error];
     }
+  }
+
+  #moduleOf(cfg: string, wanted?: string, place?: Place): string | Error {
+    const [best, ...rivals] = this.#candidates(cfg, wanted);
+    const rival = best && rivals.find((file) => realpathSync(file) !== realpathSync(best));
+    if (best !== undefined && rival === undefined) return best;
+    if (best !== undefined)
+      return new InputError('directive', `its module may be ${best} or ${rival}: ${moduleRemedy('./PATH')}`, {
+        file: cfg,
+      });
+    if (wanted !== undefined)
+      return new InputError('directive', `cannot find the module ${wanted}.tla`, place);
+    return new InputError('no-module', 'no module fits its name', { file: cfg });
   }
 
   /** The modules that fit best. Those beside the cfg file come first, because many directories have an MC.tla. */

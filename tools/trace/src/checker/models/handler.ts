@@ -6,30 +6,38 @@ import { withOverridden } from '../../terminal/overridden.js';
 import { batchScript } from '../../terminal/supervisor.js';
 import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { selectEngine } from '../explore/tlc/select.js';
+import type { ValidateOptions } from '../validate/command.js';
 import type { Batch } from './batch.js';
 import { filesOf, type Job } from './job.js';
 import type { Plan } from './plan.js';
 import { printResult, rowPrinter } from './report.js';
-import { type Row, undecidedRow } from './row.js';
+import { type JobResult, type Row, undecidedRow } from './row.js';
 
 /** Runs `synod check` for several models, or for one with a directive. */
 export async function checkModelsCommand(
   plan: Plan,
-  { shard: part, ...flags }: ExploreFlags & { readonly shard?: Shard },
+  flags: ExploreFlags,
+  traceFlags: ValidateOptions,
 ): Promise<Conclusion> {
   // A wrong option is one error, and not one in every row.
   toOptions(flags);
   await selectEngine(flags);
-  const { jobs, shard } = selectShard(plan, part);
+  const { jobs, shard: ofFiles } = selectShard(plan, traceFlags.shard);
+  let shard = ofFiles;
   const printRow = rowPrinter(jobs, flags);
   const pending = [...jobs];
   const rows: Row[] = [];
   let startedAt = performance.now();
-  const finishJob = (found: readonly Row[]): void => {
-    pending.shift();
+  const finishJob = ({ rows: found, shard: part }: JobResult): void => {
+    const job = pending.shift();
     startedAt = performance.now();
-    for (const row of found) printRow(row);
-    rows.push(...found);
+    for (const row of found) {
+      const name = job?.type === 'model' ? job.name : undefined;
+      rows.push(name === undefined ? row : { ...row, test: { ...row.test, name } });
+      printRow(rows.at(-1) as Row);
+    }
+    if (shard && part)
+      shard = { ...shard, selected: shard.selected + part.selected, total: shard.total + part.total };
   };
   let isInterrupted = false;
   // A signal between two processes must not lose the rows so far.
@@ -37,16 +45,16 @@ export async function checkModelsCommand(
   while (pending.length > 0 && !isInterrupted) {
     const end = await runChild({
       argv: [batchScript, ...process.argv.slice(2)],
-      input: JSON.stringify({ jobs: pending, flags } satisfies Batch),
+      input: JSON.stringify({ jobs: pending, flags, traceFlags } satisfies Batch),
       subject: () => pending.flatMap(filesOf)[0],
-      onResult: (value) => finishJob(value as readonly Row[]),
+      onResult: (value) => finishJob(value as JobResult),
     });
     isInterrupted ||= end.isInterrupted;
     const [job] = pending;
     if (job !== undefined && !isInterrupted && end.state.exitCode !== 0)
-      finishJob(rowsForCrash(job, end, (performance.now() - startedAt) / 1000));
+      finishJob({ rows: rowsForCrash(job, end, (performance.now() - startedAt) / 1000) });
   }
-  for (const job of pending.splice(0)) finishJob(unfinishedRows(job, 'interrupted', {}));
+  for (const job of pending.splice(0)) finishJob({ rows: unfinishedRows(job, 'interrupted', {}) });
   const conclusion = withOverridden(concludeRows(rows, shard, flags, isInterrupted), {
     ...flags,
     leftOut: plan.leftOut,
@@ -60,14 +68,18 @@ function selectShard(
   shard: Shard | undefined,
 ): { readonly jobs: readonly Job[]; readonly shard?: ShardReport } {
   if (shard === undefined) return { jobs };
-  const files = jobs.flatMap(filesOf);
+  // Only their own options say what a run is, so such traces divide themselves.
+  const isWhole = (job: Job): boolean => job.type === 'traces' && job.hasOwnOptions;
+  const files = [...new Set(jobs.filter((job) => !isWhole(job)).flatMap(filesOf))];
   const namesInDirectory = new Map(found.map(({ file, name }) => [file, name]));
   const own = new Set(filesOfShard({ files, namesInDirectory }, shard));
   const isOwn = (file: string): boolean => own.has(file);
   return {
     jobs: jobs
-      .map((job) => (job.type === 'traces' ? { ...job, traces: job.traces.filter(isOwn) } : job))
-      .filter((job) => filesOf(job).some(isOwn)),
+      .map((job) =>
+        job.type === 'traces' && !isWhole(job) ? { ...job, traces: job.traces.filter(isOwn) } : job,
+      )
+      .filter((job) => isWhole(job) || filesOf(job).some(isOwn)),
     shard: { ...shard, selected: own.size, total: files.length },
   };
 }

@@ -1,11 +1,20 @@
 // Decides what `synod check` does with each file. It reads none: `survey.ts` has done that.
-import { resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import { usageError } from '../../terminal/arguments.js';
+import { distinctPaths } from '../../terminal/patterns.js';
 import { type Fates, fatesOf } from './fates.js';
 import { defaultCfg, type Model, nameOf } from './find-models.js';
-import type { Job } from './job.js';
-import { type CheckRequest, type Files, type FoundCfg, isGiven, pathsOf, rootOf } from './survey.js';
+import { filesOf, type Job } from './job.js';
+import {
+  type CheckRequest,
+  type Files,
+  type Found,
+  type FoundCfg,
+  isGiven,
+  pathsOf,
+  rootOf,
+} from './survey.js';
 
 export interface Plan extends Fates {
   /** Whose handler runs the jobs. `check` reports a row for each, and `validate` finds its traces itself. */
@@ -22,18 +31,23 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
     ...fatesOf(request, files, jobs),
   });
   if (request.tracesOnly !== undefined) return plan('validate', []);
-  if (files.modules.length + files.cfgs.length === 0)
+  if (files.modules.length + files.cfgs.length === 0 && request.ownTraces === undefined)
     return { command: 'validate', jobs: [], files: [], leftOut: [] };
-  const { operands, cfg, notForModels, notForRows, isMultiModelRun } = request;
+  const { operands, notForModels, notForRows, isMultiModelRun } = request;
   if (notForModels !== undefined)
     throw usageError(
-      `${notForModels} does not apply to models: remove it, or add --spec to check only the traces`,
+      `${notForModels} does not apply to models: remove it, or name the models and the traces separately`,
     );
   const only = onlyModel(request, files);
   // `explore` also has the remedies for a stray word after a module.
   const hasStrayWord =
     files.modules.length === 1 && files.modules[0]?.file === operands[0] && files.missing.length > 0;
-  const jobs: readonly Job[] = only ? [{ type: 'model', model: only }] : jobsOf(files);
+  const ofModels = only
+    ? [modelJob(only)]
+    : request.cfg === undefined
+      ? modelJobs(files)
+      : jobsWithCfg(request.cfg, files);
+  const jobs = [...withDistinctNames(ofModels), ...traceJobs(request, files, ofModels)];
   if (isMultiModelRun !== true && (hasStrayWord || (only && files.ownCfg?.hasExpectation !== true)))
     return plan('explore', jobs);
   if (notForRows !== undefined)
@@ -41,12 +55,12 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
       `${notForRows} needs a single module that expects no violation: use "synod explore FILE.tla ${notForRows}"`,
     );
   if (files.missing.length > 0) throw new InputError('no-file', 'no such file', { file: files.missing[0] });
-  if (cfg !== undefined && only === undefined)
+  if (request.cfg !== undefined && ofModels.length === 0)
     throw new InputError(
       'options',
-      '--cfg needs exactly one module: to check several models, name their cfg files',
+      '--cfg applies to modules that you name, and to no directory or other cfg file. For the traces alone, add --spec',
     );
-  if (files.empty.length > 0 || jobs.length === 0) {
+  if (files.empty.length > 0 || jobs.every((job) => job.type === 'traces' && job.hasOwnOptions)) {
     const exception = request.exclude.length > 0 ? ', apart from the excluded files' : '';
     throw new InputError(
       'no-models',
@@ -81,10 +95,11 @@ function isOrphan({ module }: FoundCfg): boolean {
 
 /** A module that is the only argument stands for one model, as it does for `synod explore`, unless it has only other cfg files. */
 function onlyModel(
-  { operands: [module = '', ...others] }: CheckRequest,
+  { operands: [module = '', ...others], isSplit }: CheckRequest,
   { modules, cfgs, ownCfg }: Files,
 ): Model | undefined {
-  if (others.length > 0 || modules[0]?.file !== module || modules[0].isExcluded) return undefined;
+  if (isSplit === true || others.length > 0 || modules[0]?.file !== module || modules[0].isExcluded)
+    return undefined;
   const cfg = ownCfg?.file ?? defaultCfg(module);
   if (ownCfg === undefined)
     return cfgs.some((other) => other.origin === 'beside' && rootOf(other) !== '')
@@ -97,14 +112,31 @@ function onlyModel(
 const isMeant = (cfg: FoundCfg): boolean =>
   isGiven(cfg) || (cfg.origin === 'beside' && (cfg.isCovered || !isOrphan(cfg)));
 
-function jobsOf({ modules, cfgs, traces, referenced }: Files): readonly Job[] {
+const modelJob = (model: Model): Job => ({ type: 'model', model });
+
+/** None if the arguments hold other models, to which the cfg file may not be meant to apply. */
+function jobsWithCfg(cfg: string, { modules, cfgs }: Files): readonly Job[] {
+  if (cfgs.length > 0 || modules.some(({ origin }) => origin !== 'named')) return [];
+  return modules.flatMap(({ file: module, isExcluded }) => (isExcluded ? [] : modelJob({ cfg, module })));
+}
+
+function withDistinctNames(jobs: readonly Job[]): readonly Job[] {
+  const cfgs = jobs.flatMap(filesOf);
+  return jobs.map((job) =>
+    job.type === 'model' && cfgs.indexOf(job.model.cfg) < cfgs.lastIndexOf(job.model.cfg)
+      ? { ...job, name: `${job.model.cfg} (${job.model.module})` }
+      : job,
+  );
+}
+
+function modelJobs({ modules, cfgs, referenced }: Files): readonly Job[] {
   const included = modules.filter(({ isExcluded }) => !isExcluded);
   const meant = cfgs.filter(isMeant);
   const jobs = meant
     .filter(({ isExcluded }) => !isExcluded)
     .map((entry): Job => {
       const { file: cfg, module } = entry;
-      if (typeof module === 'string') return { type: 'model', model: { cfg, module } };
+      if (typeof module === 'string') return modelJob({ cfg, module });
       if (!isOrphan(entry)) return { type: 'error', model: { cfg }, problem: module };
       return { type: 'orphan', model: { cfg }, modules: included.map(({ file }) => file) };
     });
@@ -114,12 +146,38 @@ function jobsOf({ modules, cfgs, traces, referenced }: Files): readonly Job[] {
   for (const { file, origin } of included)
     if (origin === 'named' && !roots.has(resolve(file)) && !referenced.has(nameOf(file)))
       jobs.push({ type: 'error', model: { module: file }, problem: { message, place: { file } } });
-  const kept = traces.filter(({ isExcluded }) => !isExcluded).map(({ file }) => file);
-  const candidates = [
-    ...jobs.flatMap((job) => (job.type === 'model' ? job.model.module : [])),
-    ...included.map(({ file }) => file),
-  ];
-  const byPath = new Map(candidates.map((file) => [resolve(file), file]));
-  if (kept.length > 0) jobs.push({ type: 'traces', traces: kept, modules: [...byPath.values()] });
   return jobs;
+}
+
+/** Only reading a trace shows which module it names, so each job has all the models to choose from. */
+function traceJobs(
+  { ownTraces = [], project }: CheckRequest,
+  { modules, cfgs, traces, extensions }: Files,
+  ofModels: readonly Job[],
+): readonly Job[] {
+  const checked = ofModels.flatMap((job) =>
+    job.type === 'model' ? { ...job.model, isExcluded: false } : [],
+  );
+  const excluded = cfgs.flatMap(({ file: cfg, module, isExcluded }) =>
+    isExcluded && typeof module === 'string' ? { cfg, module, isExcluded } : [],
+  );
+  const models = [...checked, ...excluded].map((model) => ({
+    ...model,
+    extended: (extensions.get(resolve(model.module)) ?? []).map((file) => relative('.', file)),
+  }));
+  const kept = (files: readonly Found[]): readonly string[] =>
+    files.flatMap(({ file, isExcluded }) => (isExcluded ? [] : file));
+  const moduleDirs = distinctPaths(
+    [...checked.map(({ module }) => module), ...kept(modules)].map((file) => dirname(file)),
+  );
+  return [kept(traces), ownTraces]
+    .map((paths) => ({
+      type: 'traces' as const,
+      traces: paths,
+      hasOwnOptions: paths === ownTraces,
+      models,
+      moduleDirs,
+      project,
+    }))
+    .filter((job) => job.traces.length > 0);
 }

@@ -43,10 +43,11 @@ function repeatFinder(): (row: Row) => Row | undefined {
 
 /** It names the module unless that is evident. */
 function verdictText(
-  { conclusion, outcome, reason, model: { cfg, module } = {} }: Row,
+  { conclusion, outcome, reason, test, model: { cfg, module } = {} }: Row,
   repeated?: Row,
 ): string {
-  const isEvident = module === undefined || cfg?.startsWith(module.slice(0, -'.tla'.length)) !== false;
+  const isEvident =
+    module === undefined || test.name !== cfg || cfg?.startsWith(module.slice(0, -'.tla'.length)) !== false;
   const text = repeated ? `same reason as ${repeated.test.name}` : (reason?.split('\n', 1)[0] ?? outcome);
   return `${labels[conclusion.verdict]}: ${text}${isEvident ? '' : ` (${module})`}`;
 }
@@ -55,7 +56,9 @@ function verdictText(
 export function rowPrinter(jobs: Plan['jobs'], { json, color }: ExploreFlags): (row: Row) => void {
   const print = json === true ? console.error : console.log;
   const style = colours(color && json !== true);
-  const width = jobs.flatMap(filesOf).reduce((max, { length }) => Math.max(max, length), 'model'.length);
+  const width = jobs
+    .flatMap((job) => (job.type === 'model' && job.name) || filesOf(job))
+    .reduce((max, { length }) => Math.max(max, length), 'model'.length);
   const line = (name: string, states: string, time: string, verdict: string): string =>
     wrapToTerminal([name.padEnd(width), states.padStart(11), time.padStart(7), verdict].join('  '));
   if (jobs.length > 0) print(style.bold(line('model', 'states', 'time', 'verdict')));
@@ -79,7 +82,7 @@ export async function printResult(result: Result, flags: ExploreFlags): Promise<
     cases: () =>
       rows.length > 0 ? rows.map(({ test }) => test) : [{ name: planLines(result).join(', '), seconds: 0 }],
     annotations: () => Promise.resolve(rows.flatMap(({ annotations }) => annotations)),
-    html: () => Promise.resolve(resultPage(result)),
+    html: () => resultPage(result),
   });
 }
 
@@ -151,7 +154,7 @@ function resultJson({ rows, plan, shard, conclusion }: Result): string {
   });
 }
 
-function resultPage(result: Result): string {
+async function resultPage(result: Result): Promise<string> {
   const rows = result.rows.toSorted((a, b) => Number(hasPassed(a)) - Number(hasPassed(b)));
   const repeats = rows.map(repeatFinder());
   const lines = rows.map((row, i) => {
@@ -165,8 +168,15 @@ function resultPage(result: Result): string {
   const style =
     '<style>th, td { padding-right: 1.5rem; text-align: left; vertical-align: top; overflow-wrap: normal }</style>';
   const table = `${style}<table><tr><th>model<th>states<th>time<th>verdict\n${lines.join('\n')}</table>`;
-  return plainPage(
-    `synod check: ${totals(rows)}`,
-    [table, preformatted(planLines(result).join('\n')), ...sections].join('\n'),
+  const title = `synod check: ${totals(rows)}`;
+  const body = [table, preformatted(planLines(result).join('\n')), ...sections].join('\n');
+  const judged = rows.flatMap(({ viewed }) => viewed ?? []);
+  if (judged.length === 0) return plainPage(title, body);
+  // The viewer knows only the traces, so the verdict on all rows comes first.
+  const overview = `<details${hasPassed(rows[0] as Row) || rows[0]?.viewed ? '' : ' open'}><summary><b>${title}</b></summary>${body}</details>`;
+  const page = (await import('@synod/page')).pageText({ judged });
+  return page.replace(
+    '<body>',
+    () => `<body>\n<section class="frame" style="padding-block: 1rem">${overview}</section>`,
   );
 }

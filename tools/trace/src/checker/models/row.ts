@@ -1,5 +1,7 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
+import type { ValidatedTrace } from '@synod/page';
 import { withExcerpt } from '@synod/tla/internal';
+import type { ShardReport } from '@synod/validate';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { caseAnnotations } from '../reports/github.js';
 import type { Model } from './find-models.js';
@@ -20,6 +22,13 @@ export interface Row {
   readonly model?: Partial<Model> & { readonly expected?: string };
   /** The JSON of `synod explore`, or an execution in that of `synod validate`. */
   readonly result?: unknown;
+  readonly viewed?: ValidatedTrace | undefined;
+}
+
+export interface JobResult {
+  readonly rows: readonly Row[];
+  /** Set if the job itself has divided its files among the shards. */
+  readonly shard?: ShardReport | undefined;
 }
 
 /** The full report of a row. The summary of a search that was stopped already has the reason. */

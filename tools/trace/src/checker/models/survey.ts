@@ -4,6 +4,7 @@ import { basename, dirname, join, normalize, resolve } from 'node:path';
 import { InputError, parseConfig } from '@synod/tla';
 import { readTextSync, specFile } from '@synod/tla/node';
 import { referencedModules } from '@synod/tlc';
+import { extendedModules } from '@synod/tlc/internal';
 import { isCompanionFile } from '@synod/validate/internal';
 import { exclusionTest, expandPatterns, isDirectory, isRegularFile } from '../../terminal/patterns.js';
 import {
@@ -20,8 +21,15 @@ import { type Problem, problemOf } from './problem.js';
 /** The parsed command line. */
 export interface CheckRequest {
   readonly operands: readonly string[];
+  /** Further arguments, which are only traces, and get the options for traces. */
+  readonly ownTraces?: readonly string[] | undefined;
+  /** Whether the traces were among the arguments, so that a module is not the only one. */
+  readonly isSplit?: boolean;
   readonly cfg?: string | undefined;
   readonly spec?: string | undefined;
+  /** The cfg file of `spec`, if models are checked too. They have their own. */
+  readonly specCfg?: string | undefined;
+  readonly project?: string | undefined;
   readonly libraries: readonly string[];
   readonly exclude: readonly string[];
   /** The option that asks for only the traces to be checked. */
@@ -76,6 +84,8 @@ export interface Files {
     | undefined;
   /** By absolute path: a module and all that it extends or instantiates, directly or not. */
   readonly closures: ReadonlyMap<string, readonly string[]>;
+  /** The same for EXTENDS alone. */
+  readonly extensions: ReadonlyMap<string, readonly string[]>;
   /** The names in any EXTENDS or INSTANCE of those modules. */
   readonly referenced: ReadonlySet<string>;
   /** By absolute path, the line of a module's `expect` comment. */
@@ -85,6 +95,7 @@ export interface Files {
 /** @throws InputError if a pattern matches nothing, or a directory cannot be read */
 export async function findFiles({
   operands,
+  ownTraces = [],
   cfg,
   spec,
   libraries,
@@ -118,25 +129,35 @@ export async function findFiles({
     ...beside.filter(isCfg).map((file) => found(file, 'beside')),
     ...below.filter(isCfg).map((file) => found(file, 'below')),
   ].filter(({ file }) => isRegularFile(file) || !existsSync(file));
-  const cfgs = distinct([...given.filter(({ file }) => isCfg(file)), ...near]).map((entry): FoundCfg => {
-    const module = finder.moduleOf(entry.file);
-    const neighbours = finder.list(dirname(entry.file)).filter(isModule);
-    return {
-      ...entry,
-      module: typeof module === 'string' ? module : problemOf(module),
-      isValid: !(attempt(() => parseConfig(textOf(entry.file))) instanceof Error),
-      isCovered: neighbours.every((file) => modulePaths.has(resolve(file))),
-    };
-  });
+  const cfgs = distinct([...given.filter(({ file }) => isCfg(file)), ...near]).flatMap(
+    (entry): FoundCfg[] => {
+      const neighbours = finder.list(dirname(entry.file)).filter(isModule);
+      return finder.modulesOf(entry.file).map((module) => ({
+        ...entry,
+        module: typeof module === 'string' ? module : problemOf(module),
+        isValid: !(attempt(() => parseConfig(textOf(entry.file))) instanceof Error),
+        isCovered: neighbours.every((file) => modulePaths.has(resolve(file))),
+      }));
+    },
+  );
   const roots = [spec, ...modulePaths, ...cfgs.map(({ module }) => module)].filter(
     (root) => typeof root === 'string',
   );
   const selections = await Promise.all(tracesOnly === undefined ? listings.map(tracesOf) : []);
+  const taken = new Set(
+    expandPatterns(ownTraces)
+      .flatMap(listFiles)
+      .map(({ file }) => resolve(file)),
+  );
+  const others = (kind: 'traces' | 'logs'): readonly Found[] =>
+    distinct(selections.flatMap((selection) => selection[kind])).filter(
+      ({ file }) => !taken.has(resolve(file)),
+    );
   return {
     modules,
     cfgs,
-    traces: distinct(selections.flatMap(({ traces }) => traces)),
-    logs: distinct(selections.flatMap(({ logs }) => logs)),
+    traces: others('traces'),
+    logs: others('logs'),
     missing: paths.filter((path) => !existsSync(path)),
     empty: paths.filter((path, i) => isDirectory(path) && !isExcluded(path) && isEmpty(listings[i])),
     ownCfg: isModule(operands[0] ?? '') ? ownCfgOf(operands[0] ?? '', cfg, cfgs) : undefined,
@@ -152,8 +173,10 @@ function ownCfgOf(module: string, given: string | undefined, cfgs: Files['cfgs']
   if (given === undefined && !existsSync(file)) return undefined;
   const directives = attempt(() => readDirectives(file));
   const isMisspelt = directives instanceof InputError && directives.code === 'directive';
-  const entry = given === undefined ? cfgs.find((cfg) => resolve(cfg.file) === resolve(file)) : undefined;
-  const isReassigned = entry !== undefined && 'module' in directives && entry.module !== normalize(module);
+  const entries = given === undefined ? cfgs.filter((cfg) => resolve(cfg.file) === resolve(file)) : [];
+  const [entry] = entries;
+  const isReassigned =
+    entry !== undefined && 'module' in directives && !entries.some((cfg) => cfg.module === normalize(module));
   return {
     file,
     hasExpectation: isMisspelt || 'expect' in directives,
@@ -164,32 +187,38 @@ function ownCfgOf(module: string, given: string | undefined, cfgs: Files['cfgs']
 function readModules(
   roots: readonly string[],
   libraries: readonly string[],
-): Pick<Files, 'closures' | 'referenced' | 'expectLines'> {
-  const closures = new Map<string, readonly string[]>();
-  const references = new Map<string, readonly string[]>();
+): Pick<Files, 'closures' | 'extensions' | 'referenced' | 'expectLines'> {
+  const references = new Map<string, Record<'all' | 'extended', readonly string[]>>();
   const expectLines = new Map<string, number>();
-  const read = (file: string): readonly string[] => {
+  const read = (file: string): Record<'all' | 'extended', readonly string[]> => {
     const text = textOf(file);
     const index = text.split('\n').findIndex((line) => /[\\(]\*\s*synod:\s*expect\b/.test(line));
     if (index >= 0) expectLines.set(file, index + 1);
-    return references.set(file, referencedModules(text)).get(file) ?? [];
+    const names = { all: referencedModules(text), extended: extendedModules(text) };
+    references.set(file, names);
+    return names;
   };
-  for (const root of new Set(roots.map((file) => resolve(file)))) {
+  const closureOf = (root: string, kind: 'all' | 'extended'): readonly string[] => {
     const closure = new Set([root]);
     for (const file of closure)
-      for (const name of references.get(file) ?? read(file)) {
+      for (const name of (references.get(file) ?? read(file))[kind]) {
         const places = [
           specFile(dirname(root), `${name}.tla`),
           ...libraries.map((dir) => join(dir, `${name}.tla`)),
         ];
         closure.add(resolve(places.find(existsSync) ?? root));
       }
-    closures.set(
-      root,
-      [...closure].flatMap((file) => (existsSync(file) ? [file, realpathSync(file)] : file)),
-    );
-  }
-  return { closures, referenced: new Set([...references.values()].flat()), expectLines };
+    return [...closure];
+  };
+  const paths = [...new Set(roots.map((file) => resolve(file)))];
+  const withRealPath = (file: string): readonly string[] =>
+    existsSync(file) ? [file, realpathSync(file)] : [file];
+  return {
+    closures: new Map(paths.map((root) => [root, closureOf(root, 'all').flatMap(withRealPath)])),
+    extensions: new Map(paths.map((root) => [root, closureOf(root, 'extended')])),
+    referenced: new Set([...references.values()].flatMap(({ all }) => all)),
+    expectLines,
+  };
 }
 
 /** Beside specifications, other files are expected. Elsewhere, each has to be a trace. */
@@ -222,7 +251,7 @@ function attempt<T>(read: () => T): T | Error {
 }
 
 /** Keeps the first entry of each file. */
-function distinct(entries: readonly Found[]): readonly Found[] {
+export function distinct<T extends Found>(entries: readonly T[]): readonly T[] {
   const seen = new Set<string>();
   return entries.filter(({ file }) => !seen.has(resolve(file)) && seen.add(resolve(file)));
 }

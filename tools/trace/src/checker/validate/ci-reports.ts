@@ -22,7 +22,7 @@ import {
 import { type SkippedFile, uncheckedOf } from '@synod/validate/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { workflowCommand, workspace } from '../reports/annotations.js';
-import { instanceTotals, reasonLine, warningLines, withLocation } from './print-reports.js';
+import { cfgLines, instanceTotals, reasonLine, warningLines, withLocation } from './print-reports.js';
 import { recordLines, skippedFilesText } from './skipped-text.js';
 
 /** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
@@ -55,6 +55,7 @@ export function annotations(reports: readonly TraceReport[], root: string = work
       ...listedRuns(report).flatMap(divergenceAnnotation),
       ...reasonAnnotation(report),
       ...warningAnnotations(report),
+      ...missingCfgAnnotation(report),
     ])
     .flatMap(({ level, place, title, text, conjuncts = [] }) => {
       const places = [place];
@@ -96,6 +97,15 @@ function warningAnnotations(report: TraceReport): readonly Annotation[] {
         }),
       ),
   ];
+}
+
+/** The action's input `invariants` asks for them by default, so a pass without them must be seen. */
+function missingCfgAnnotation(report: TraceReport): readonly Annotation[] {
+  const missing = uncheckedOf(report).filter(
+    ({ kind, waiver }) => kind === 'invariant' && waiver === 'no-module',
+  );
+  const title = `${specText(report)}: invariants were not checked`;
+  return uncheckedLines(missing).map((text) => ({ level: 'warning', place: fileOf(report), title, text }));
 }
 
 function divergenceAnnotation(report: TraceReport): readonly Annotation[] {
@@ -142,6 +152,7 @@ export function junitCases(
     const { files, seconds, verdict, reason } = printable;
     const message = headline(printable);
     const output = [
+      ...cfgLines([printable]),
       ...instanceTotals(printable),
       ...recordLines(report),
       ...warningLines(printable),

@@ -6,10 +6,15 @@ import type { Project } from '@synod/models/internal';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError } from '@synod/tla';
 import type { ValidateTracesOptions } from '@synod/validate';
-import { concludeTraces, isCompanionFile } from '@synod/validate/internal';
+import {
+  type CommandModels,
+  type ConcludedTraces,
+  concludeTraces,
+  isCompanionFile,
+} from '@synod/validate/internal';
 import { colours } from '../../terminal/display.js';
 import { withOverridden } from '../../terminal/overridden.js';
-import { exclusionTest, expandPatterns } from '../../terminal/patterns.js';
+import { distinctPaths, exclusionTest, expandPatterns } from '../../terminal/patterns.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
 import { listFiles } from '../models/find-models.js';
@@ -28,6 +33,23 @@ export async function validateCommand(
   paths: readonly string[],
   options: ValidateOptions,
 ): Promise<Conclusion> {
+  const { result, viewerTraces } = await validatePaths(openProject, paths, options);
+  const leftOut = options.leftOut?.filter(
+    ({ usedBy }) => !result.executions.some(({ spec }) => usedBy?.includes(spec)),
+  );
+  const conclusion = withOverridden(result.conclusion, { ...options, leftOut });
+  await printReports({ ...result, conclusion }, options, colours(options.color), viewerTraces);
+  return conclusion;
+}
+
+/** @returns the reports, and with `--html` the same as the trace viewer shows them */
+export async function validatePaths(
+  openProject: () => Promise<Project>,
+  given: readonly string[],
+  options: ValidateOptions,
+  models: CommandModels = {},
+): Promise<{ readonly result: ConcludedTraces; readonly viewerTraces: readonly ValidatedTrace[] }> {
+  const paths = options.models === undefined ? given : distinctPaths(given);
   const reports = new Set([options.junit ?? [], options.html ?? []].flat().map((file) => resolve(file)));
   const isExcluded = exclusionTest(options.exclude);
   const matches = expandPatterns(paths, (file) => !isCompanionFile(file) && !reports.has(resolve(file)));
@@ -44,6 +66,8 @@ export async function validateCommand(
     const settings = { ...libraryOptions(options, progress, stop?.signal), exclude };
     const result = await concludeTraces(expanded, settings, {
       ...catalogueOf(openProject, options),
+      ...models,
+      excusesMissingCfg: options.models !== undefined,
       // For large traces, V8's optimisation threshold is raised only after parsing, which is a hot loop that benefits
       // from early optimisation.
       beforeReading(files) {
@@ -59,13 +83,8 @@ export async function validateCommand(
       },
       onPaxosRun: page && ((report, view) => void viewerTraces.push({ report, start: undefined, ...view })),
     });
-    progress.done();
-    const leftOut = options.leftOut?.filter(
-      ({ usedBy }) => !result.executions.some(({ spec }) => usedBy?.includes(spec)),
-    );
-    const conclusion = withOverridden(result.conclusion, { ...options, leftOut });
-    await printReports({ ...result, conclusion }, options, colours(options.color), viewerTraces);
-    return conclusion;
+    const viewer = page && (await import('./viewer.js'));
+    return { result, viewerTraces: viewer?.forViewer(result.executions, viewerTraces, options) ?? [] };
   } finally {
     progress.done();
     removeHandler?.();

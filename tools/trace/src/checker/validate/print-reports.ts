@@ -87,7 +87,10 @@ export async function printReports(
       const { annotations, skippedFileAnnotations } = await import('./ci-reports.js');
       return [...annotations(reports), ...skippedFileAnnotations(skipped, rejectsSkipped)];
     },
-    html: () => reportsPage(reports, viewerTraces, options, [skippedText, shardLine, ...overridden]),
+    async html() {
+      const problems = [skippedText, shardLine, ...overridden].filter((line) => line !== undefined);
+      return (await import('@synod/page')).pageText({ judged: viewerTraces, problems });
+    },
   });
 }
 
@@ -97,25 +100,6 @@ export function printSuspicion(failure: TraceReport, colours: Colours): void {
   const details = divergenceText(failure, colours) ?? violationsText(failure, colours).join('\n\n');
   parentPort?.postMessage({ type: 'finding', text } satisfies EarlyFinding);
   console.error(`${details}\n\nsynod: warning: ${text} A search for another order may take very long.`);
-}
-
-async function reportsPage(
-  reports: readonly TraceReport[],
-  viewerTraces: readonly ValidatedTrace[],
-  options: ValidateOptions,
-  notes: readonly (string | undefined)[],
-): Promise<string> {
-  const { toValidatedTrace, pageText } = await import('@synod/page');
-  const results = reports.map((report) => {
-    // A report may have been amended since its states were recorded.
-    const viewed = viewerTraces.find(
-      (trace) => trace.report.files === report.files && trace.report.verdict === report.verdict,
-    );
-    return viewed === undefined ? toValidatedTrace(report, undefined) : { ...viewed, report };
-  });
-  const { withOriginalLogLines } = await import('../page/logged-lines.js');
-  const pageResults = options.map === undefined ? results : withOriginalLogLines(results);
-  return pageText({ judged: pageResults, problems: notes.filter((line) => line !== undefined) });
 }
 
 function mayMixRuns({ verdict, files, covered }: TraceReport): boolean {
@@ -143,6 +127,7 @@ export function reportText(reports: readonly TraceReport[], colours: Colours, pe
   const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
   const table = [
     reportTable(printable, colours),
+    ...cfgLines(printable),
     ...reports.flatMap(recordLines),
     ...uncheckedByRun(reports, perDirectory),
   ].join('\n');
@@ -154,6 +139,11 @@ export function reportText(reports: readonly TraceReport[], colours: Colours, pe
     table,
     ...batchTotals(printable),
   ].join('\n\n');
+}
+
+/** Names the cfg files that the verdicts rest on. */
+export function cfgLines(reports: readonly TraceReport[]): readonly string[] {
+  return [...new Set(reports.flatMap(({ cfg }) => (cfg === undefined ? [] : `cfg file: ${cfg}`)))];
 }
 
 /** A longer table is not read row by row, and the log of a CI job shows only its end. */

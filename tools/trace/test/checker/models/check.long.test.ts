@@ -176,7 +176,7 @@ describe('a folder of models', () => {
   it.each([
     ['specs missing', 'missing'],
     ['specs empty', 'no cfg file or trace in empty'],
-    ['specs --cfg specs/Dock.cfg', '--cfg needs exactly one module'],
+    ['specs --cfg specs/Dock.cfg', '--cfg applies to modules that you name'],
     ['specs --save-trace out.ndjson', '--save-trace'],
     ['specs/Dock.tla extra', `arguments for 'check'`],
     ['specs/Dock.tla --zzz', 'synod check --help'],
