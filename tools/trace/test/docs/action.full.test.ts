@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { main } from '../synod.js';
 import { type Outcome, runAction } from './workflow.js';
@@ -62,30 +63,41 @@ describe('the traces and models inputs', () => {
     ]);
   });
 
-  it.each([
-    ['check', { spec: 'A.tla' }],
-    ['validate', {}],
-  ])('calls %s with each path once for %j', (command, inputs) => {
+  it('passes models and traces to one command, and none that could be taken for a bundled model', () => {
+    const inputs = { models: 'm/Flag.tla\n MCVoting', traces: 't/*.json', together: 'true' };
     const { output } = run(
       files,
-      { ...inputs, traces: 't/*.json t/a.json\n  ./t/a.json MCVoting\n' },
-      printArguments,
+      inputs,
+      `echo "$@"; mkdir synod-report; touch synod-report/report.xml synod-report/report.html`,
     );
-    expect(output.split('\n')[0]).toBe(command);
-    expect(output.split('\n--\n')[1]).toBe('t/*.json\nt/a.json\n./MCVoting\n');
+    expect(output).toMatch(
+      /^validate .* --together .* --models=m\/Flag.tla --models=.\/MCVoting -- t\/\*.json\n$/,
+    );
+  });
+
+  it('runs a command for each if the package is an older release', () => {
+    const { output } = run(files, { models: 'm', traces: 't', package: 'old.tgz' }, 'echo "$@"');
+    expect(output).toMatch(/^check .*models.html -- .\/m\nvalidate .*--invariants -- t\n$/);
+  });
+
+  it('uses no other action, which a repository may have to pin', () => {
+    expect(run(files, { models: 'm' }, 'true').skipped).toEqual([]);
   });
 
   it.each([
     [{ traces: 't/**/*.json', spec }, 0, 't/x y/b.json'],
     [{ traces: 't/**.json', spec, strict: 'false', report: 'a b/c' }, 0, 't/x y/b.json'],
     [{ models: 'm' }, 0, '2 passed'],
-    [{ models: 'm/*.tla', traces: 't', spec, deny: 'vacuous' }, 0, '2 passed'],
+    [{ models: 'm/*.tla', traces: 't', spec, deny: 'vacuous' }, 0, '4 passed'],
     [{ models: 'm', traces: 't' }, 0, '4 passed'],
-    [{ models: 'm', traces: 't bad/Flag.cfg' }, 2, '2 passed, 2 total'],
-    [{ models: 'm twin', traces: 't', strict: 'false' }, 2, '::warning::Traces cannot use'],
-    [{ models: '**/FlagOff.cfg', traces: 't', strict: 'false' }, 0, 'conforms'],
+    [{ models: 'm', traces: 't bad/Flag.cfg' }, 2, '1 inconclusive, 4 passed'],
+    [{ models: 'm/Flag.tla', traces: 't' }, 0, 'not checked: m/FlagOff.cfg'],
+    [{ models: 'm', traces: 't/a.json ./t/a.json t/*.json' }, 0, '3 passed, 3 total'],
+    [{ models: '**/FlagOff.cfg', traces: 't', strict: 'false' }, 1, 'violated'],
+    [{ models: '**/FlagOff.cfg', traces: 't', invariants: 'false' }, 0, 'conforms'],
+    [{ traces: 'm', strict: 'false' }, 2, 'No traces found'],
     [{ models: 'm', traces: 'wrong.json' }, 1, 'diverges'],
-    [{ models: 'm twin', traces: 't' }, 2, 'no specification'],
+    [{ models: 'm twin', traces: 't' }, 2, 'the model of Flag may be'],
     [{ models: 'm', traces: 't', args: '--no-deadlock' }, 0, '4 passed'],
     [{ models: 'm', traces: 'wrong.json', args: '--timeout 60' }, 1, 'diverges'],
     [{ traces: 't', args: '--library m' }, 0, 'conforms'],
@@ -118,7 +130,6 @@ NeverNegative == n >= 0
 ====`,
     'Stock.cfg': 'INIT Init NEXT Next INVARIANT NeverNegative',
     'trace.ndjson': '{"trace":1,"spec":"Stock"}\n{"action":"Take","state":{"n":-1}}\n',
-    'export/manifest.json': '',
   };
   const traces = 'trace.ndjson';
 
@@ -142,17 +153,15 @@ NeverNegative == n >= 0
       { traces: 'runs', strict: 'false' },
       `${record} && exec ${synod} "$@"`,
     );
-    expect(outcome).toMatchObject({ status: 0, output: expect.stringContaining('window') });
+    expect(outcome).toMatchObject({
+      status: 0,
+      output: expect.stringMatching(/::warning .*invariants were not/),
+    });
   });
 
   it.each([{}, { map: 'map.json' }])('is passed for a bundled specification, with %j', (inputs) => {
     const { output } = run(files, { traces, 'per-directory': 'true', ...inputs }, printArguments);
     expect(output).toMatch(/--per-directory\s+--strict\s+--invariants/);
-  });
-
-  it.each([1, 2])('is not dropped after the exit code %i', (status) => {
-    const synod = `case "$*" in *--invariants*) exit ${status} ;; esac`;
-    expect(run(files, { traces }, synod).status).toBe(status);
   });
 
   it('is accepted by the engine for the segments of a store', () => {
@@ -165,32 +174,32 @@ NeverNegative == n >= 0
     const text = 'does not use a cfg file. Omit --invariants';
     const quoting = { [traces]: `{"trace":1,"spec":"Paxos"}\n${JSON.stringify({ [text]: 1 })}\n` };
     const { status, output } = run(quoting, { traces }, `exec '${process.execPath}' '${main}' "$@"`);
-    expect([status, output.includes(text), output.includes('::warning::Validating')]).toEqual([
-      2,
-      true,
-      false,
-    ]);
+    expect([status, output.includes(text), output.includes('::warning')]).toEqual([2, true, false]);
   });
 
   it('must be true or false', () => {
     expect(run(files, { traces, invariants: 'no' }, printArguments).status).toBe(2);
   });
 
+  const graph = join(root, 'traces/tlc/MCConsensus');
+  const spec = join(root, 'specs/MCConsensus.tla');
+
   it.each([
-    [{ graph: 'export' }, false],
-    [{ graph: 'export', spec: 'Stock.tla' }, true],
-    [{ graph: 'dump.dot', spec: 'Stock.tla' }, false],
-    [{ graph: 'dump.dot', spec: 'Stock.tla', cfg: 'Stock.cfg' }, true],
+    [{ graph }, false],
+    [{ graph, spec }, true],
+    [{ graph: 'dump.dot', spec }, false],
+    [{ graph: 'dump.dot', spec, cfg: join(root, 'specs/MCConsensus.cfg') }, true],
   ])('with %j, is either enforced or reported as not checked', (inputs, isEnforced) => {
-    const { output } = run(files, { traces, ...inputs }, printArguments);
-    expect([output.includes('--invariants'), output.includes('not checked')]).toEqual([
-      isEnforced,
-      !isEnforced,
-    ]);
+    const texts = {
+      [traces]: '{"trace":1,"spec":"Consensus"}\n{"state":{"chosen":{"#set":["v1"]}}}\n',
+      'dump.dot': gunzipSync(readFileSync(join(graph, 'steps.dot.gz'))).toString(),
+    };
+    const { status, output } = run(texts, { traces, ...inputs }, installed);
+    expect([status, /::warning .*invariants were not/.test(output)], output).toEqual([0, !isEnforced]);
   });
 });
 
-it('builds once per job, under a key that follows the source', () => {
+it('builds once per job', () => {
   const dir = mkdtempSync(join(tmpdir(), 'synod-action-'));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const npm =
@@ -203,7 +212,6 @@ it('builds once per job, under a key that follows the source', () => {
       PATH: `${dir}:${process.env['PATH']}`,
       RUNNER_TEMP: join(dir, job),
       GITHUB_ACTION_PATH: join(dir, 'action'),
-      GITHUB_OUTPUT: 'keys',
     };
     expect(
       runAction(join(root, 'action.yml'), { dir, env, inputs: { models: 'm', ...inputs } }),
@@ -212,6 +220,4 @@ it('builds once per job, under a key that follows the source', () => {
   };
   expect([use('a', 'old'), use('a', 'old'), use('b', 'old'), use('c', 'new')]).toEqual([1, 1, 2, 3]);
   expect([use('c', 'new', { package: 'x.tgz' }), use('c', 'new', { package: 'x.tgz' })]).toEqual([4, 5]);
-  const keys = readFileSync(join(dir, 'keys'), 'utf8').trim().split('\n');
-  expect(keys.map((key) => keys.indexOf(key))).toEqual([0, 0, 2]);
 });

@@ -18,7 +18,7 @@ export interface Job {
   readonly env?: Readonly<Record<string, string>>;
   /** The inputs of an action, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
-  /** The name of an installation step to skip because it has already run in this directory. Its parts, `NAME (part)`, are skipped too. */
+  /** The name of an installation step to skip because it has already run in this directory. */
   readonly skippedStep?: string;
 }
 
@@ -57,7 +57,7 @@ function runSteps(steps: readonly Step[], { dir, env = {}, inputs = {}, skippedS
   const skipped = steps.flatMap(({ uses }) => uses ?? []);
   let last = { step: '', status: 0 as number | null, output: '' };
   for (const { name = '', run, shell, env: stepEnv = {} } of steps) {
-    if (run === undefined || name.split(' (')[0] === skippedStep) continue;
+    if (run === undefined || name === skippedStep) continue;
     const values = Object.entries(stepEnv).map(([key, value]) => [key, substituteInputs(value, inputs)]);
     // GitHub's shell options. Without `shell: bash`, a failure inside a pipeline is ignored.
     const options = shell === 'bash' ? ['--noprofile', '--norc', '-eo', 'pipefail'] : ['-e'];
