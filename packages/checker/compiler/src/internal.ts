@@ -6,6 +6,7 @@
 
 export { isSkipWarning } from './builtins/skipping.js';
 export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
+export { findIgnoredInput } from './checklist/ignored-input.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
 export { defineExpression } from './define-expression.js';

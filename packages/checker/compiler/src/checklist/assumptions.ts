@@ -1,6 +1,7 @@
 // Evaluates the ASSUMEs that TLC ignores or cannot evaluate.
-import { type Config, SynodError } from '@synod/tla';
+import { type Config, key, SynodError } from '@synod/tla';
 import { operations, requireBoolean } from '../builtins/table.js';
+import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { oneLine } from '../explain/one-line.js';
 import { compileQuery } from '../explain/query.js';
@@ -11,10 +12,10 @@ import { inlineCall } from '../ir/substitute.js';
 import type { Lowering } from '../lower/environment.js';
 import { lowerDefinition } from '../lower/expression.js';
 import { prepareLowering } from '../lower/model.js';
+import type { Span } from '../parse/syntax.js';
 import { assumptionsIn, type Linked, liftDefinition, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import { type InstanceContext, newDefinition } from '../resolve/scope.js';
-import { withTimeLimit } from '../search/deadline.js';
+import { type Context, type InstanceContext, newDefinition } from '../resolve/scope.js';
 import { withContext } from '../values/context.js';
 import { InternTable } from '../values/intern-table.js';
 
@@ -28,16 +29,25 @@ interface AssumptionEvaluator {
   readonly evaluate: (assumption: Linked['assumptions'][number]) => Truth;
 }
 
-/** The time for all ASSUMEs of a model. Their authors had no reason to make them cheap. */
-const budgetMs = 5000;
+/**
+ * The work for one conjunct, whose author had no reason to make it cheap. A unit is an addition, or half a nanosecond.
+ * A limit on time would let the load of the machine decide the verdict.
+ */
+const maxWork = 1e10;
+
+/** A run compiles its model several times, with copies of the cfg file, and then lists the assumptions. */
+const knownTruths = new WeakMap<Modules, Map<string, Truth>>();
 
 /** Evaluates each conjunct on its own, so that one without a value does not hide a false one. */
-export function assumptionEvaluator(modules: Modules, root: string, config: Config): AssumptionEvaluator {
+export function assumptionEvaluator(
+  modules: Modules,
+  root: string,
+  config: Config,
+  budget: number = maxWork,
+): AssumptionEvaluator {
   const { linked, lowering, texts } = prepareLowering(modules, root, config);
   const { facts: analysis } = lowering;
-  const context = { lowering, variables: linked.variables, texts, nextPlaceholders: [] };
-  const withTable = bindInternTable(new InternTable(texts));
-  const withinBudget = withTimeLimit({ deadline: performance.now() + budgetMs });
+  const context = { lowering, variables: linked.variables, texts, nextPlaceholders: [], isMetered: true };
   const truthOf = (formula: Formula): Truth => {
     if (formula.op === 'call' && !analysis.isRecursive(formula.definition))
       return truthOf(inlineCall(formula.definition, formula.arguments, lowering));
@@ -47,6 +57,7 @@ export function assumptionEvaluator(modules: Modules, root: string, config: Conf
     }
     if (contains(formula, hasEffects)) return 'it has side effects';
     if (!analysis.isConstant(formula)) return 'it depends on a variable';
+    const withTable = bindInternTable(meteredTable(texts, budget));
     return orReason(() =>
       withTable(() => requireBoolean(compileQuery(formula, context).value([], [], []), formula.span)),
     );
@@ -59,13 +70,29 @@ export function assumptionEvaluator(modules: Modules, root: string, config: Conf
       truthOf(inlineCall(definition, operands, lowering)),
     );
   };
-  return {
-    linked,
-    lowering,
-    evaluate: (assumption) =>
-      withinBudget(() => orReason(() => evaluate(assumption)))?.value ??
-      `the assumptions take more than ${budgetMs / 1000} s to evaluate`,
+  const known = getOrCompute(knownTruths, modules, () => new Map<string, Truth>());
+  const constants = Object.entries(config.constants).map(([name, value]) => [name, key(value)]);
+  const model = [root, budget, constants, config.substitutions, config.texts];
+  const evaluateOnce: typeof evaluate = (assumption) => {
+    const id = JSON.stringify([model, instanceSpans(assumption.scope.context), assumption.statement.span]);
+    return getOrCompute(known, id, () => orReason(() => evaluate(assumption)));
   };
+  return { linked, lowering, evaluate: evaluateOnce };
+}
+
+function meteredTable(texts: readonly string[], budget: number): InternTable {
+  const table = new InternTable(texts);
+  // Unlike a variable, this holds a number of more than 32 bits without allocating.
+  const left = Float64Array.of(budget);
+  table.spend = (work) => {
+    if (((left[0] as number) -= work) < 0) throw new RangeError('it takes too much work to evaluate');
+  };
+  return table;
+}
+
+/** The INSTANCE statements that lead to a context. They identify it in every linking of the modules. */
+function instanceSpans(context: Context | InstanceContext): readonly Span[] {
+  return 'instance' in context ? [context.instance.span, ...instanceSpans(context.around.context)] : [];
 }
 
 export function instanceAssumptionName(

@@ -18,12 +18,15 @@ interface Finding extends Check {
 /** Every trace of a batch gets a checklist of its own. */
 const findings = new WeakMap<Modules, WeakMap<Config, readonly Finding[]>>();
 
+/** `listIgnoredInput` has no deadline, so a caller with one evaluates the ASSUMEs ahead, by calling this. */
+export function findIgnoredInput(modules: Modules, root: string, config: Config): readonly Finding[] {
+  const byConfig = getOrCompute(findings, modules, () => new WeakMap<Config, readonly Finding[]>());
+  return getOrCompute(byConfig, config, () => find(modules, root, config));
+}
+
 export function listIgnoredInput(checklist: Checklist, modules: Modules, root: string, config: Config): void {
   const enforced = new Set(checklist.pending('assumption').map(({ name }) => name));
-  const byConfig = getOrCompute(findings, modules, () => new WeakMap<Config, readonly Finding[]>());
-  for (const { waiver, reason, ...check } of getOrCompute(byConfig, config, () =>
-    find(modules, root, config),
-  )) {
+  for (const { waiver, reason, ...check } of findIgnoredInput(modules, root, config)) {
     if (enforced.has(check.name)) continue;
     checklist.add(check);
     checklist.waive(check, waiver, reason);

@@ -228,7 +228,9 @@ export function writeElementArray(
   if (formula.op !== 'map') return arrayCode(formula.elements.map((element) => render(w, element)));
   const list = w.fresh('list');
   w.push(`const ${list} = [];`);
-  writeLoops(w, formula.bounds, () => w.push(`${list}.push(${render(w, formula.body)});`));
+  // The list must not outgrow memory before the budget is spent.
+  const charge = w.isMetered ? ['spend(150);'] : [];
+  writeLoops(w, formula.bounds, () => w.push(...charge, `${list}.push(${render(w, formula.body)});`));
   return list;
 }
 

@@ -40,9 +40,22 @@ import {
 } from './writer.js';
 
 export function createWriter(specification: CodegenInput): CodeWriter {
-  return new CodeWriter(specification, (w, formula, render) =>
-    render === asValue && shouldHoist(w, formula) ? hoist(w, formula) : write(w, formula, render),
-  );
+  return new CodeWriter(specification, (w, formula, render) => {
+    const work = w.isMetered ? workOf(formula) : undefined;
+    // One charge for a whole expression is several times faster than one for each part.
+    const inner = work === undefined ? w : w.with({ isMetered: false, out: w.out });
+    const code =
+      render === asValue && shouldHoist(w, formula) ? hoist(inner, formula) : write(inner, formula, render);
+    return w.isMetered ? `(spend(${work ?? 1}), ${code})` : code;
+  });
+}
+
+/** The work of a formula that is made of built-in operators alone, apart from what they charge for large values. */
+function workOf(formula: Formula): number | undefined {
+  if (formula.op === 'constant' || formula.op === 'local') return 1;
+  if (formula.op !== 'builtin') return undefined;
+  const own = cheapOperators.has(formula.name) || formula.name === '*' ? 1 : 6;
+  return formula.arguments.reduce((sum, operand) => sum + (workOf(operand) ?? Number.NaN), own) || undefined;
 }
 
 type Write<Kind> = (w: CodeWriter, formula: Kind, render: Render) => string;

@@ -69,6 +69,8 @@ export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | '
   readonly isIncremental?: boolean;
   /** Whether the engine follows traces, for which the number of times that a successor is generated is irrelevant. */
   readonly followsTraces?: boolean;
+  /** Whether each subformula charges its evaluation to the intern table's `spend`. */
+  readonly isMetered?: boolean;
   /** Replaces the code that makes a thunk evaluate only once. `argument` is absent for a LET definition. */
   readonly defer?: ((w: CodeWriter, thunk: string, argument?: Formula) => string) | undefined;
 }
@@ -84,6 +86,7 @@ export class CodeWriter {
   readonly memo: boolean;
   readonly isIncremental: boolean;
   readonly followsTraces: boolean;
+  readonly isMetered: boolean;
   readonly defer: CodegenInput['defer'];
   readonly order: ReturnType<typeof stringOrder>;
   /** Dispatches on the kind of formula. It is injected to avoid an import cycle. */
@@ -120,6 +123,7 @@ export class CodeWriter {
       memo = true,
       isIncremental = false,
       followsTraces = false,
+      isMetered = false,
       defer,
     }: CodegenInput,
     write: CodeWriter['write'],
@@ -131,13 +135,14 @@ export class CodeWriter {
     this.memo = memo;
     this.defer = defer;
     this.followsTraces = followsTraces;
+    this.isMetered = isMetered;
     this.isIncremental = isIncremental;
     this.order = stringOrder(texts);
     this.write = write;
   }
 
   /** A copy of this writer with some fields replaced. Its output starts empty unless `out` is given. */
-  with(overrides: Partial<Pick<CodeWriter, 'states' | 'out' | 'variables'>>): CodeWriter {
+  with(overrides: Partial<Pick<CodeWriter, 'states' | 'out' | 'variables' | 'isMetered'>>): CodeWriter {
     // Several times faster than `Object.assign`.
     // oxlint-disable-next-line typescript/no-misused-spread -- The prototype is restored.
     return Object.setPrototypeOf({ ...this, out: [], ...overrides }, CodeWriter.prototype) as CodeWriter;

@@ -23,6 +23,7 @@ import {
 } from '../ir/formula.js';
 import { componentsOf } from '../ir/substitute.js';
 import type { Span } from '../parse/syntax.js';
+import { internTable } from '../values/intern-table.js';
 import type { ConcreteValue, Value } from '../values/types.js';
 import * as explainers from './explainers.js';
 import { noteRanges } from './reads.js';
@@ -66,7 +67,12 @@ export function loadQueryCode(
     ...declarationCode([...w.state('x'), ...w.state('p')]),
     `return ${result};`,
   ]);
-  return runCode(code, data, { ...runtime, ...explainers }, { F: w.formulas, N: nextPlaceholders });
+  return runCode(
+    code,
+    data,
+    { ...runtime, ...explainers },
+    { F: w.formulas, N: nextPlaceholders, spend: internTable.spend },
+  );
 }
 
 /** A formula as a definition without parameters. */

@@ -3,7 +3,7 @@ import type { Span } from '../parse/syntax.js';
 import { commonLength, treeItem } from '../trees/tree.js';
 import { fail, rejectValues } from './errors.js';
 import { kindName, show } from './format.js';
-import { domainOf, textOf } from './intern-table.js';
+import { domainOf, internTable, textOf } from './intern-table.js';
 import {
   type ConcreteValue,
   countOf,
@@ -57,6 +57,7 @@ function compareItems(left: InternedValue, right: InternedValue, span: Span, isE
   if (order !== 0) return order;
   if (left.tree !== undefined) return compare(...firstDifference(left, right), span, isEquality);
   const { items } = left;
+  internTable.spend?.(20 + 2 * items.length);
   for (let i = 0; order === 0 && i < items.length; i++)
     order = compare(items[i] as ConcreteValue, right.items[i] as ConcreteValue, span, isEquality);
   return order;

@@ -98,6 +98,8 @@ export class InternTable {
   maxScanned: number = Infinity;
   /** Enumerating a larger lazy set throws a RangeError. */
   maxEnumerated: number = Infinity;
+  /** Charges work to a budget, and throws once that is spent. Only the table of an ASSUME has one. */
+  spend: ((work: number) => void) | undefined;
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
   constructor(texts: readonly string[] = [], cachesMembership = false, large?: LargeValues) {
@@ -152,6 +154,7 @@ function emptyHash(shape: Shape): number {
 }
 
 export function internString(text: string): InternedValue {
+  internTable.spend?.(500 + 4 * text.length);
   return internTable.strings.get(text) ?? newText(STRING, text, internTable.strings);
 }
 
@@ -186,7 +189,8 @@ export function internFunction(shape: Shape, items: readonly ConcreteValue[]): I
 }
 
 function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): InternedValue {
-  const { large } = internTable;
+  const { large, spend } = internTable;
+  spend?.(150 + 20 * items.length);
   if (large !== undefined && items.length > large.maxFlatSize) return large.intern(items, shape);
   let hash = emptyHash(shape);
   for (let i = 0; i < items.length; i++) hash = (hash + hashTerm(i, items[i] as ConcreteValue)) & hashMask;
@@ -207,6 +211,7 @@ function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): In
 /** Interns a function that differs from `f` at one position. It allocates nothing if that function exists already. */
 export function internUpdate(f: InternedValue, index: number, item: ConcreteValue): InternedValue {
   const { items, shape } = f;
+  internTable.spend?.(50 + 5 * items.length);
   const hash = (f.rank - hashTerm(index, items[index] as ConcreteValue) + hashTerm(index, item)) & hashMask;
   const { slots, values } = internTable;
   const mask = slots.length - 1;
@@ -241,7 +246,8 @@ export const bytesPerEntry = 56;
 
 /** Stores a new set or function in a free slot. */
 function add(value: InternedValue, slot: number): InternedValue {
-  const { slots, values } = internTable;
+  const { slots, values, spend } = internTable;
+  spend?.(6 * (bytesPerValue + 8 * value.items.length));
   values.push(value);
   slots[slot] = value.id;
   slots[slot + 1] = value.rank;

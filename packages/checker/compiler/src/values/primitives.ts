@@ -202,6 +202,7 @@ export function enumerateSet(value: LazySet, span: Span, isIteration: boolean = 
 /** Applies a lazy function to an argument in its domain. */
 export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteValue): Value {
   recordOperations();
+  internTable.spend?.(200);
   let value = cache.get(argument);
   if (value === undefined) cache.set(argument, (value = compute(argument)));
   return value;
@@ -237,7 +238,11 @@ function elementsOfLazy(value: Value, span: Span): readonly ConcreteValue[] {
 export function concatElements(sets: readonly Value[], span: Span): readonly ConcreteValue[] {
   // `flatMap` is several times slower.
   const all: ConcreteValue[] = [];
-  for (const set of sets) for (const element of elementsOf(set, span)) all.push(element);
+  for (const set of sets) {
+    const elements = elementsOf(set, span);
+    internTable.spend?.(150 * elements.length);
+    for (const element of elements) all.push(element);
+  }
   return all;
 }
 
@@ -263,6 +268,7 @@ export function multiplySizes(a: number, b: number): number {
 
 /** `value \in set` */
 export function isIn(value: Value, set: Value, span: Span): boolean {
+  internTable.spend?.(30);
   if (isEnumerated(set)) return has(set, concrete(value, span), span);
   if (!(set instanceof LazySet))
     return rejectValues(

@@ -1,5 +1,5 @@
 import { type Check, Checklist } from '@synod/checklist/internal';
-import { checklistFor, type Policy } from '@synod/compiler/internal';
+import { checklistFor, findIgnoredInput, type Policy } from '@synod/compiler/internal';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { engineAssumptions } from './assumptions.js';
 import { waiveUnnamedSteps } from './event-checks.js';
@@ -13,6 +13,7 @@ export function spaceChecks(
   { modules, root, config, events, formulas: { ignoredConjuncts, nextName } }: OpenedModule,
   assumptions: SpaceChecks['assumptions'],
 ): SpaceChecks {
+  if (config !== undefined) findIgnoredInput(modules, root, config);
   return { modules, root, config, events, assumptions, ignoredConjuncts, nextName };
 }
 
