@@ -3,6 +3,11 @@
 import { RE2JS, RE2JSException } from 're2js';
 import * as z from 'zod';
 
+/** A file tracer such as @vercel/nft resolves as a bundler does, but Node runs its output. This makes it copy Node's file. */
+export function fileForNode(): URL {
+  return new URL('./libraries.js', import.meta.url);
+}
+
 /** Only these parts of zod are bundled. */
 export type Zod = Pick<
   typeof z,
