@@ -3,7 +3,12 @@
 'use strict';
 
 var version = process.versions.node.split('.').map(Number);
-if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
+// Both claim to be a recent Node, but under them a command prints nothing or hangs.
+var runtime = process.versions.bun ? 'Bun' : process.versions.deno ? 'Deno' : undefined;
+if (runtime) {
+  console.error('synod: ' + runtime + ' is not supported; run the command with Node 20.19 or newer');
+  process.exitCode = 2;
+} else if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
   var hasFinished = false;
   void require('./dist/bundle/main.cjs').then(function () {
     return (hasFinished = true);

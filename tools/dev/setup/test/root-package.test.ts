@@ -62,6 +62,32 @@ describe.each(['tools/trace/synod.cjs', 'tools/dev/setup/run.cjs'])('%s', (file)
   });
 });
 
+describe('the launcher', () => {
+  const launch = (versions: object) => {
+    const printed: string[] = [];
+    const loaded: string[] = [];
+    const process = { versions: { node: '24.3.0', ...versions }, exitCode: 0, once: () => undefined };
+    runInNewContext(readFileSync(join(root, 'tools/trace/synod.cjs'), 'utf8'), {
+      process,
+      console: { error: (line: string) => printed.push(line) },
+      require: async (file: string) => loaded.push(file),
+    });
+    return { printed, loaded, exitCode: process.exitCode };
+  };
+
+  it.each([
+    ['Bun', { bun: '1.3.0' }],
+    ['Deno', { deno: '2.5.0' }],
+  ])('refuses %s in one line', (name, versions) => {
+    const printed = [`synod: ${name} is not supported; run the command with Node 20.19 or newer`];
+    expect(launch(versions)).toEqual({ printed, loaded: [], exitCode: 2 });
+  });
+
+  it('starts the command under Node', () => {
+    expect(launch({})).toEqual({ printed: [], loaded: ['./dist/bundle/main.cjs'], exitCode: 0 });
+  });
+});
+
 it("CI runs the store's tests and fault injection on the Node of the container image", () => {
   const [, major] = /^FROM node:(\d+)/m.exec(readFileSync(join(root, 'deploy/Containerfile'), 'utf8')) ?? [];
   expect(Number(major)).toBeGreaterThanOrEqual(22);
