@@ -8,6 +8,7 @@ import {
 import {
   claimedInvariants,
   compileLowered,
+  findIgnoredInput,
   lower,
   type Probe,
   vacuityProbes,
@@ -133,6 +134,8 @@ function compileJob(request: Request): Job {
   // `TLCGet("config")` reports the cfg file's own deadlock setting.
   const config = { ...remainingConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
+  // The result lists these later, when the time limit no longer applies.
+  findIgnoredInput(modules, root, source.config);
   const lowered = lower(modules, root, config);
   const probes = vacuityProbes(lowered);
   const model = compileLowered(probes.length === 0 ? lowered : { ...lowered, probes }, {
