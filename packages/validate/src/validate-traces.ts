@@ -13,7 +13,7 @@ import {
 import { validateInputs } from './choose/engines.js';
 import { concludeReports } from './conclude/conclude.js';
 import { excuseIdleRuns } from './conclude/idle-runs.js';
-import { isGraphWithoutCfg, withoutInvariants } from './conclude/missing-cfg.js';
+import { isGraphWithoutCfg } from './conclude/missing-cfg.js';
 import { withSkippedArchives } from './conclude/skipped-archives.js';
 import {
   type EngineContext,
@@ -91,9 +91,13 @@ export async function concludeTraces(
     progress: options.onProgress ?? (() => {}),
     host: host ?? { openProject: () => openProject(options.project) },
   }).then(excuseIdleRuns);
-  const reports = isExcused ? found.executions.map(withoutInvariants) : found.executions;
-  const executions = reports.map((report) => denyInReport(report, options));
-  const conclusion = concludeReports(reports, found.skippedFiles, options.strict === true, found.shard);
+  const executions = found.executions.map((report) => denyInReport(report, options));
+  const conclusion = concludeReports(
+    found.executions,
+    found.skippedFiles,
+    options.strict === true,
+    found.shard,
+  );
   return { ...found, executions, conclusion: denyWaivers(conclusion, options) };
 }
 

@@ -366,4 +366,8 @@ function toggleTheme(): void {
   dataset['theme'] = isDark ? 'light' : 'dark';
 }
 
+// `synod check` puts its table of models and traces in the page. Rendering would take it for an old part of the tree.
+const overview = document.getElementById('overview');
+overview?.remove();
 render(<Page />, document.body);
+if (overview !== null) document.querySelector('main')?.before(overview);

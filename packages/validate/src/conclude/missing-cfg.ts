@@ -9,9 +9,10 @@ export function isGraphWithoutCfg({ graph, spec, cfg }: Settings): boolean {
   return spec === undefined || (cfg === undefined && tryStat(graph)?.isDirectory() !== true);
 }
 
+/** The search lists this by itself, and the window engine does not. */
 export function withoutInvariants(report: TraceReport): TraceReport {
   const check = {
-    kind: 'invariant',
+    kind: 'cfg',
     name: 'the invariants and properties',
     status: 'waived',
     waiver: 'no-module',

@@ -213,9 +213,10 @@ function PartitionedLogView(props: { result: ValidatedTrace; instances: Instance
   );
 }
 
-/** A report's warnings, and what it did not check. The headline already says why the trace itself is undecided. */
-function warningsOf({ warnings, unchecked = [] }: TraceReport): readonly string[] {
-  return [...warnings, ...uncheckedLines(unchecked.filter(({ kind }) => kind !== 'trace'))];
+/** A report's cfg file, its warnings, and what it did not check. The headline already says why the trace itself is undecided. */
+function warningsOf({ cfg, warnings, unchecked = [] }: TraceReport): readonly string[] {
+  const model = cfg === undefined ? [] : [`cfg file: ${cfg}`];
+  return [...model, ...warnings, ...uncheckedLines(unchecked.filter(({ kind }) => kind !== 'trace'))];
 }
 
 function omissionsOf(result: ValidatedTrace): readonly string[] {

@@ -157,8 +157,11 @@ function resultJson({ rows, plan, shard, conclusion }: Result): string {
 async function resultPage(result: Result): Promise<string> {
   const rows = result.rows.toSorted((a, b) => Number(hasPassed(a)) - Number(hasPassed(b)));
   const repeats = rows.map(repeatFinder());
+  const judged = result.rows.flatMap(({ viewed }) => viewed ?? []);
   const lines = rows.map((row, i) => {
-    const link = `<a href="#row-${i}">${escapeXml(row.test.name)}</a>`;
+    // The viewer takes the fragment of the address for its route.
+    const name = escapeXml(row.test.name);
+    const link = judged.length === 0 ? `<a href="#row-${i}">${name}</a>` : name;
     return `<tr><td>${[link, ...figures(row), escapeXml(verdictText(row, repeats[i]))].join('<td>')}`;
   });
   const sections = rows.map((row, i) => {
@@ -166,17 +169,16 @@ async function resultPage(result: Result): Promise<string> {
     return `<details${hasPassed(row) || repeats[i] ? '' : ' open'}>${summary}${preformatted(detailText(row), ` id="row-${i}"`)}</details>`;
   });
   const style =
-    '<style>th, td { padding-right: 1.5rem; text-align: left; vertical-align: top; overflow-wrap: normal }</style>';
-  const table = `${style}<table><tr><th>model<th>states<th>time<th>verdict\n${lines.join('\n')}</table>`;
+    '<style>#rows th, #rows td { padding-right: 1.5rem; text-align: left; vertical-align: top; overflow-wrap: normal; white-space: normal }</style>';
+  const table = `${style}<table id="rows"><tr><th>model<th>states<th>time<th>verdict\n${lines.join('\n')}</table>`;
   const title = `synod check: ${totals(rows)}`;
   const body = [table, preformatted(planLines(result).join('\n')), ...sections].join('\n');
-  const judged = rows.flatMap(({ viewed }) => viewed ?? []);
   if (judged.length === 0) return plainPage(title, body);
   // The viewer knows only the traces, so the verdict on all rows comes first.
-  const overview = `<details${hasPassed(rows[0] as Row) || rows[0]?.viewed ? '' : ' open'}><summary><b>${title}</b></summary>${body}</details>`;
+  const overview = `<details${result.conclusion.verdict !== 'inconclusive' && rows.every((row) => hasPassed(row) || row.viewed) ? '' : ' open'}><summary><b>${title}</b></summary>${body}</details>`;
   const page = (await import('@synod/page')).pageText({ judged });
   return page.replace(
     '<body>',
-    () => `<body>\n<section class="frame" style="padding-block: 1rem">${overview}</section>`,
+    () => `<body>\n<section id="overview" class="frame" style="padding-block: 1rem">${overview}</section>`,
   );
 }

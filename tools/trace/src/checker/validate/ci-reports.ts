@@ -101,9 +101,7 @@ function warningAnnotations(report: TraceReport): readonly Annotation[] {
 
 /** The action's input `invariants` asks for them by default, so a pass without them must be seen. */
 function missingCfgAnnotation(report: TraceReport): readonly Annotation[] {
-  const missing = uncheckedOf(report).filter(
-    ({ kind, waiver }) => kind === 'invariant' && waiver === 'no-module',
-  );
+  const missing = uncheckedOf(report).filter(({ kind, waiver }) => kind === 'cfg' && waiver === 'no-module');
   const title = `${specText(report)}: invariants were not checked`;
   return uncheckedLines(missing).map((text) => ({ level: 'warning', place: fileOf(report), title, text }));
 }
