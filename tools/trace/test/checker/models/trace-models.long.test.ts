@@ -42,7 +42,7 @@ const files = {
   'split/east.ndjson': booking('east'),
   'split/west.ndjson': booking('west'),
   'logs/app.log': lines({ op: 'book' }, { op: 'book' }),
-  'map.json': JSON.stringify({ map: 1, spec: 'Hall', lines: [{ when: { op: 'book' }, action: 'Book' }] }),
+  'map.json': JSON.stringify({ map: 1, spec: 'Hall', lines: [{ when: { '$.op': 'book' }, action: 'Book' }] }),
 };
 
 function run(command, extra = {}) {
