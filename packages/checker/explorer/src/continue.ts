@@ -1,7 +1,7 @@
 // Continues after a violation by searching again without the violated check. Each counterexample is thus the one that a
 // run with only that check would find, with any number of threads, and the search itself needs no second mode.
 import type { PhaseResults } from './phases.js';
-import type { CheckResult, FoundViolation } from './result.js';
+import type { CheckResult, FoundViolation, InconclusiveResult } from './result.js';
 
 /** Whether the run ended at a check that the next search can leave out. An `Assert` is part of the specification. */
 export function canContinue({ type }: PhaseResults['outcome']): boolean {
@@ -23,24 +23,17 @@ export function withViolations(last: CheckResult, earlier: readonly FoundViolati
     violation === undefined ? earlier : [...earlier, { violation, counterexample, message, ...seed }];
   const [first] = violations;
   if (first === undefined) return last;
-  const { model, stats, passed, unchecked, ignored, symmetry, alwaysPossible, unfairLoops, coverage } = last;
+  // Only the fields of an inconclusive verdict are removed, so a new field of the result is kept.
+  const { reason = '', error: _error, errorTrace: _trace, ...details } = last as InconclusiveResult;
+  const { model } = details;
   const withoutModel = (text: string): string => text.slice(`${model}: `.length);
-  const wasStopped = ['error', 'aborted', 'timeout', 'max-states', 'memory'].includes(last.reason ?? '');
+  const wasStopped = ['error', 'aborted', 'timeout', 'max-states', 'memory'].includes(reason);
   return {
+    ...details,
     verdict: 'violated',
     ...first,
     message: `${model}: ${violations.map((found) => withoutModel(found.message)).join('; ')}`,
     violations,
-    model,
-    stats,
-    passed,
-    unchecked,
     warnings: [...last.warnings, ...(wasStopped ? [moreViolationsWarning(withoutModel(message))] : [])],
-    ignored,
-    symmetry,
-    alwaysPossible,
-    unfairLoops,
-    ...(last.memoryLimit && { memoryLimit: last.memoryLimit }),
-    ...(coverage && { coverage }),
   };
 }

@@ -19,6 +19,8 @@ import { isPossible, possibilityOf } from './possibilities.js';
 import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violation } from './result.js';
 import type { Trace } from './trace.js';
 
+type Details = Omit<ResultDetails, 'message'>;
+
 /** The conclusion of a check, and the result that presents it. */
 export interface Concluded {
   readonly conclusion: Conclusion;
@@ -108,7 +110,12 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
   'unmatched-records',
 ]);
 
-const isCaveat = ({ kind, waiver }: Unchecked): boolean => kind === 'translation' || caveats.has(waiver);
+/** The `constant` option changes the model, but skips none of its checks. */
+const isOverride = (check: Unchecked): boolean =>
+  check.kind === 'cfg' && check.waiver === 'option' && possibilityOf(check) === undefined;
+
+const isCaveat = (check: Unchecked): boolean =>
+  check.kind === 'translation' || caveats.has(check.waiver) || isOverride(check);
 
 /** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested, and the sampling that a duration asks for. */
 function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
@@ -137,24 +144,29 @@ export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResu
 
 /** The result when the deadline passed before the search could start. */
 export function compileTimeoutResult(request: Request): Concluded {
-  const { root } = request.source;
   const cause = 'timed out while compiling the model';
+  const decision = decideWithoutSearch(request, cause);
+  const details = detailsWithoutSearch(request, decision);
+  const message = `${details.model}: ${cause}`;
+  const result: CheckResult = { verdict: 'inconclusive', reason: 'timeout', message, ...details };
+  return { conclusion: decision.conclusion, result };
+}
+
+/** Every result starts from these fields, so that the field of an option is present however the run ends. */
+function detailsWithoutSearch(request: Request, { passed, unchecked }: Decision): Details {
   const durationMs = performance.now() - request.startTime;
-  const { conclusion, ...checks } = decideWithoutSearch(request, cause);
-  const result: CheckResult = {
-    verdict: 'inconclusive',
-    reason: 'timeout',
-    message: `${root}: ${cause}`,
-    model: root,
+  return {
+    model: request.source.root,
     stats: { states: 0, generated: 0, depth: 0, walks: undefined, workers: 1, stateBytes: 0, durationMs },
-    ...checks,
+    passed,
+    unchecked,
     warnings: [],
     ignored: [],
     symmetry: symmetryName(request),
     alwaysPossible: undefined,
     unfairLoops: [],
+    ...(request.options.coverage === true && { coverage: [] }),
   };
-  return { conclusion, result };
 }
 
 function violationOf(job: Job, results: PhaseResults): Violation | undefined {
@@ -221,16 +233,16 @@ function inconclusiveReason(
 async function detailsOf(
   job: Job,
   results: PhaseResults,
-  { passed, unchecked }: Decision,
+  decision: Decision,
   violation: Violation | undefined,
-): Promise<Omit<ResultDetails, 'message'>> {
+): Promise<Details> {
   const { search, alwaysPossible, durationMs } = results;
-  const { model, source } = job;
+  const { model } = job;
   const { steps = 0, seed } = search;
   const coverage = actionCoverage(model.engine, search);
   const neverTaken = coverage.filter((action) => action.steps === 0).map(({ name }) => name);
   return {
-    model: source.root,
+    ...detailsWithoutSearch(job, decision),
     stats: {
       states: search.distinct,
       generated: search.uncounted === undefined ? search.generated : undefined,
@@ -242,11 +254,8 @@ async function detailsOf(
       stateBytes: search.bytes,
       durationMs,
     },
-    passed,
-    unchecked,
     warnings: warningsOf(job, results, violation),
     ignored: model.ignored.filter((name) => possibilityOf({ kind: 'cfg', name }) === undefined),
-    symmetry: symmetryName(job),
     alwaysPossible,
     unfairLoops: await unfairLoopsOf(job, results),
     ...(job.options.coverage === true && { coverage }),

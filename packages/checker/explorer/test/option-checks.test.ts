@@ -76,3 +76,51 @@ it.each([{ until: 'on' }, { check: { invariants: false } }])(
     await expect(check({ invariants: ['FALSE'], ...options })).rejects.toMatchObject({ code: 'options' });
   },
 );
+
+const lift = String.raw`---- MODULE Lift ----
+EXTENDS Naturals
+CONSTANT Top
+VARIABLE floor
+Init == floor = 0
+Next == (floor < Top /\ floor' = floor + 1) \/ (floor > 0 /\ floor' = floor - 1)
+Low == floor <= 2
+Moved == floor = 1
+====`;
+
+function checkLift(options: CheckModelOptions, more = ''): Promise<CheckResult> {
+  const cfg = `CONSTANT Top = 2 INIT Init NEXT Next INVARIANT Low ${more}`;
+  return checkModel(writeModel('Lift', { Lift: lift }, cfg), options);
+}
+
+it.each([
+  [1, 'holds'],
+  [2, 'holds'],
+  [3, 'violated'],
+])('checks the model with Top = %i, and states the override', async (top, expected) => {
+  const { verdict, unchecked, warnings } = await checkLift({ constant: [`Top=${top}`] });
+  expect(verdict).toBe(expected);
+  expect(warnings.join('\n')).toContain(`Top=${top}`);
+  if (expected === 'holds') expect(unchecked).toEqual([]);
+});
+
+it('does not let an override excuse a skipped check, or escape deny', async () => {
+  const constant = ['Top=1'];
+  const check = { invariants: false, properties: false };
+  expect((await checkLift({ constant, check }, '_POSSIBLE Moved')).reason).toBe('skipped');
+  expect((await checkLift({ constant, deny: ['option'] })).verdict).toBe('inconclusive');
+});
+
+it('keeps the fields of the result after a violation, without those of the later error', async () => {
+  const options = { invariants: ['floor < 1', '1 \\div (2 - floor) >= 0'], coverage: true };
+  const single = await checkLift(options);
+  const continued = await checkLift({ ...options, continueAfterViolation: true });
+  expect(continued.warnings.join('\n')).toContain('there may be more violations');
+  expect(Object.keys(continued).sort()).toEqual([...Object.keys(single), 'violations'].sort());
+});
+
+it('has the field of an option even if time runs out before the search', async () => {
+  expect(await checkLift({ coverage: true, timeoutMs: 0.001 })).toMatchObject({
+    reason: 'timeout',
+    coverage: [],
+  });
+});
