@@ -143,3 +143,22 @@ THEOREM pc = "idle" /\ n = 0 /\ [][Next]_<<pc, n>> => [](TypeOK /\ (n + 1 = 2 =>
     expect(await proveFiles(moduleFile('M', body), { deny: ['all'] })).toMatchObject({ verdict });
   },
 );
+
+it.each([
+  [raw`g \notin Guest`, [{ waiver: 'impossible-action', name: expect.stringContaining('Enter(g)') }]],
+  [raw`g \in invited`, []],
+  [raw`g \in invited /\ Open`, []],
+  [raw`g \in invited /\ g \in Banned`, []],
+  [raw`g \in invited /\ \E n \in 1..Spare : n > 0`, []],
+])('needs no type invariant to refute the guard %s', async (guard, unchecked) => {
+  const body = raw`CONSTANTS Guest, Banned
+ASSUME Banned = {}
+VARIABLES invited, inside
+Open == FALSE
+Spare == 0
+Invite(g) == invited' = invited \cup {g} /\ UNCHANGED inside
+Enter(g) == ${guard} /\ inside' = inside \cup {g} /\ UNCHANGED invited
+Next == \E g \in Guest : Invite(g) \/ Enter(g)
+THEOREM invited = {} /\ inside = {} /\ [][Next]_<<invited, inside>> => [](inside \subseteq invited)`;
+  expect(await proveFiles(moduleFile('Gate', body))).toMatchObject({ verdict: 'proved', unchecked });
+});

@@ -36,6 +36,12 @@ const subjects = {
   },
 } as const;
 
+const causes = {
+  form: 'whatever the constants and variables are',
+  types: 'given the types of the variables',
+  invariant: 'given the proved invariants',
+} as const;
+
 /** Runs after all proofs, so that it knows every invariant, and takes no time from them. */
 export async function listDoubts(checklist: Checklist, session: Session): Promise<void> {
   const list: Inquiry['list'] = (check, waiver, reason) => {
@@ -107,22 +113,28 @@ async function listImpossible(
     const uses = probes.filter(({ condition }) => condition.formula === formula);
     const isInside = (waiver: Waiver): boolean =>
       uses.every(({ ancestors }) => ancestors.some((outer) => listed.get(outer) === waiver));
-    const cause = isInside(vacuous) ? undefined : await causeOf(inquiry, uses);
+    const cause = isInside(vacuous) ? undefined : await causeOf(inquiry, subject, uses);
     if (cause === undefined) continue;
     const { bounds, condition, ancestors } = uses[0] as Probe;
-    const culprit = await culpritIn(inquiry, [...inquiry[cause], bounds], condition);
+    const culprit = await culpritIn(
+      inquiry,
+      [...(cause === 'form' ? [] : inquiry[cause]), bounds],
+      condition,
+      cause !== 'form',
+    );
     // That a number stays within its range is a result, so `x > Max` is no typo.
     const isBound = ['<', '>', '<=', '>='].some((name) => isBuiltin(culprit.formula, name));
     const mayBeClaim = subject === 'premise' && !hasUnknownString(culprit, ancestors, inquiry.system);
     const isResult = isBound || (mayBeClaim && excludesValue(culprit));
     const waiver =
-      cause === 'types' && !isResult && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
+      cause !== 'invariant' && !isResult && uses.some(({ isEssential }) => isEssential)
+        ? vacuous
+        : suspicious;
     if (isInside(waiver) || (mayBeClaim && waiver === suspicious)) continue;
     listed.set(formula, waiver);
     const state = culprit.kind === 'bound' ? 'empty' : String(!culprit.value);
     const fact = `${culprit.formula === formula ? 'it' : quote(culprit.formula)} is always ${state}`;
-    const reason = `${fact}, given ${cause === 'types' ? 'the types of the variables' : 'the proved invariants'}`;
-    inquiry.list({ kind, name: prefix + quote(formula) }, waiver, reason);
+    inquiry.list({ kind, name: prefix + quote(formula) }, waiver, `${fact}, ${causes[cause]}`);
   }
 }
 
@@ -148,11 +160,18 @@ function hasUnknownString(
 /** What makes all these uses impossible. Undefined if nothing is known to, or if the constants switch them off. */
 async function causeOf(
   { refutes, types, invariant, assumptions }: Inquiry,
+  subject: keyof typeof subjects,
   uses: readonly Probe[],
-): Promise<'types' | 'invariant' | undefined> {
+): Promise<keyof typeof causes | undefined> {
   const term = anyOf(uses.map((use) => use.term));
   if (!(await refutes(uses.some((use) => use.mayBeExcluded) ? types : invariant, term))) return undefined;
-  if (await refutes(assumptions, anyOf(uses.map((use) => use.constantTerm)))) return undefined;
+  const constantTerm = anyOf(uses.map((use) => use.constantTerm));
+  if (await refutes(assumptions, constantTerm)) {
+    // A switch is an ASSUME or a literal. A guard that contradicts itself is neither.
+    const isContradiction =
+      subject === 'action' && constantTerm !== false && (await refutes([], constantTerm));
+    return isContradiction ? 'form' : undefined;
+  }
   return (await refutes(types, term)) ? 'types' : 'invariant';
 }
 
@@ -161,12 +180,14 @@ async function culpritIn(
   inquiry: Inquiry,
   hypotheses: readonly Term[],
   condition: Condition,
+  mustReadState: boolean,
 ): Promise<Condition> {
   const { kind, parts } = condition;
   if (kind !== 'all' && kind !== 'some') return condition;
   const known = parts[0]?.kind === 'bound' ? [...hypotheses, parts[0].term] : hypotheses;
   for (const part of parts)
-    if (part.readsState && (await inquiry.refutes(known, part.term))) return culpritIn(inquiry, known, part);
+    if ((part.readsState || !mustReadState) && (await inquiry.refutes(known, part.term)))
+      return culpritIn(inquiry, known, part, mustReadState);
   return condition;
 }
 
