@@ -1,3 +1,4 @@
+import type { Program } from './codegen/program.js';
 import type { Engine } from './engine.js';
 import type { EngineHeap } from './engine-heap.js';
 import type { Lowered } from './ir/model.js';
@@ -17,6 +18,8 @@ interface Capabilities {
   /** The source from which learned deltas compile the model again. */
   readonly model?: { readonly lowered: Lowered; readonly plain: Engine };
   readonly walks?: WalkSupport;
+  /** Runs the Next of another program on this engine's states. A `LayoutOverflow` leaves those valid. */
+  readonly loadNext?: (program: Program, isMemoized: boolean) => Engine['next'];
 }
 
 /** What random walks need of a compiled engine. */

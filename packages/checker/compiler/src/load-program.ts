@@ -16,7 +16,7 @@ import { createSearchEngine, type LoadedProgram } from './memo/engine.js';
 import { Memoizer, type ReadSet } from './memo/memoizer.js';
 import type { SharedEncoding } from './memo/shared-values.js';
 import { LayoutOverflow, type StateFunction, type StateLayout } from './memo/state-layout.js';
-import type { Leaf } from './memo/successors.js';
+import { type Leaf, MemoizedSuccessors } from './memo/successors.js';
 import { createCanonicalizer } from './search/canonicalizer.js';
 import { fromTla, toTla } from './values/convert.js';
 import { type InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
@@ -196,8 +196,18 @@ function createEngine(
   };
   addCapabilities(engine, {
     encode: (build) => withTable(() => build().forEach((value, index) => write[index]?.(value))),
+    loadNext: (other, isMemoized) =>
+      nextOf(run(other.code, other.data as CodeData), withTable, isMemoized ? getMemoizer : undefined),
   });
   return { engine, parts };
+}
+
+function nextOf(code: unknown, withTable: WithTable, getMemoizer?: () => Memoizer): Engine['next'] {
+  const leaves = withTable(() => splitNext(code as GeneratedEngine));
+  if (getMemoizer === undefined)
+    return (...call) => withTable(() => leaves.forEach(({ run }) => run(...call)));
+  const successors = withTable(() => new MemoizedSuccessors(getMemoizer(), leaves));
+  return (states, at, emit) => withTable(() => successors.generate(states, at, emit));
 }
 
 /** The cfg file's VIEW and SYMMETRY. */

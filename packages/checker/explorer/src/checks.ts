@@ -8,6 +8,7 @@ import {
   waivers,
 } from '@synod/checklist/internal';
 import { checklistFor, innermostConjuncts, isPureLiveness } from '@synod/compiler/internal';
+import { conditionsResult } from './conditions.js';
 import { doubtsAbout } from './doubts.js';
 import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
 import { type Doubt, noStatesReason, type PhaseResults } from './phases.js';
@@ -42,7 +43,7 @@ const notRun = undecided('the checker did not run it');
  * @param isStopped whether the run has no time left to evaluate the ASSUMEs of instances. It cannot pass then.
  */
 export function listChecks(
-  { source: { modules, root, config }, options: { until, alwaysPossible } }: Request,
+  { source: { modules, root, config }, options: { until, alwaysPossible, conditions } }: Request,
   assumptions: readonly { readonly name: string }[],
   isStopped: boolean,
 ): Checklist {
@@ -52,6 +53,7 @@ export function listChecks(
   );
   if (alwaysPossible !== undefined) checklist.add({ kind: 'always-possible', name: alwaysPossible.name });
   checklist.add(until === undefined ? stateSpace : { kind: 'reachability', name: until });
+  if (conditions === true) checklist.add({ kind: 'comparison', name: 'the conditions of the actions' });
   return checklist;
 }
 
@@ -221,6 +223,8 @@ function outcomeOf({ kind, name }: ListedCheck, job: Job, results: PhaseResults)
       );
     case 'cfg':
       return possibilityOutcome({ kind, name }, job, results);
+    case 'comparison':
+      return conditionsOutcome(job, results);
     case 'reachability':
       return goalOutcome(job, results);
     default:
@@ -306,6 +310,15 @@ function possibilityOutcome(check: ListedCheck, job: Job, { search }: PhaseResul
   const found = isPossible(name, job, search);
   if (typeof found === 'string') return undecided(found);
   return found ? { status: 'passed', examined: 1 } : violated;
+}
+
+/** A run that was stopped is inconclusive. What more time would not decide is waived, like an untested condition. */
+function conditionsOutcome(job: Job, results: PhaseResults): Outcome {
+  const search = inAllStates(job, results);
+  const { total, undecided: count, reason } = conditionsResult(job, results.judgements);
+  if (search.status !== 'passed' || reason === undefined) return search;
+  const open = undecided(`${count} of ${total} are undecided: ${reason}`);
+  return results.judgements?.length === total ? { ...open, waiver: 'untested-condition' } : open;
 }
 
 /** No waiver applies to the goal of `until`: a search that misses it has refuted it, or has not decided it. */

@@ -9,6 +9,7 @@ import {
   sampledChoice,
 } from '@synod/compiler/internal';
 import { bestEffort } from './best-effort.js';
+import { conditionsResult } from './conditions.js';
 import { constantConditions, hasOwnWaiver, trueByForm, withCause } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
 import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
@@ -30,6 +31,7 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
     ...((search.left ?? 0) === 0 ? actionsOutsideNext(job) : []),
     ...falseTheorems(job, search),
     ...(search.warnings ?? []).filter(isSkipWarning).slice(0, 1).map(skippedEvaluation),
+    ...untestedConditions(job, results),
     ...(results.doubts ?? []),
   ];
   // Earlier releases do not list it in these modes, and an upgrade must not fail a job that denies it.
@@ -160,4 +162,16 @@ function unsoundReductions({ model: { lowered }, config, deadline }: Job): reado
       `${describeFormula(choice)} tries only one; use a quantifier to try them all`,
     );
   return doubts;
+}
+
+function untestedConditions(job: Job, { judgements }: PhaseResults): readonly Doubt[] {
+  if (judgements === undefined) return [];
+  const restrictions = searchRestrictions(job);
+  const scope = restrictions === undefined ? '' : ` under ${restrictions}`;
+  return conditionsResult(job, judgements).untested.map(({ text, place, definition, values }) => ({
+    kind: 'comparison',
+    name: `the condition at ${place.line}:${place.column} in ${definition}`,
+    waiver: 'untested-condition',
+    reason: `\`${text}\` (${place.file}, line ${place.line}) decides nothing${scope}: the same states and steps result if it is always ${values.join(' or always ')}; either the model is too small to test it, or it is redundant`,
+  }));
 }

@@ -63,6 +63,11 @@ export interface CheckModelOptions extends DenyOption, SpecificationOptions {
   readonly continueAfterViolation?: boolean | undefined;
   /** Reports in `coverage` how many steps each action took. */
   readonly coverage?: boolean | undefined;
+  /**
+   * Reports in `conditions` each condition of the actions that this model does not test, and lists it under the waiver
+   * `untested-condition`. It requires a breadth-first search of all states.
+   */
+  readonly conditions?: boolean | undefined;
   /** Reports in `unfairLoops` which fairness conditions each liveness property depends on. */
   readonly explainFairness?: boolean | undefined;
   /**
@@ -116,6 +121,7 @@ export interface Progress {
 export type OptionName =
   | 'alwaysPossible'
   | 'check'
+  | 'conditions'
   | 'continueAfterViolation'
   | 'depthFirst'
   | 'invariants'
@@ -164,6 +170,7 @@ const kinds: OptionKinds<CheckModelOptions> = {
   memoize: boolean,
   symmetry: boolean,
   coverage: boolean,
+  conditions: boolean,
   continueAfterViolation: boolean,
   explainFairness: boolean,
   alwaysPossible: 'object',
@@ -224,6 +231,13 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
     const other = optionName(until === undefined ? 'check' : 'until');
     rejectOptions(`${other} would skip ${optionName('invariants')}: remove one of them`);
   }
+  const partial = (['simulate', 'until', 'depthFirst'] as const).find(
+    (name) => (options[name] ?? false) !== false,
+  );
+  if (options.conditions === true && partial !== undefined)
+    rejectOptions(
+      `${optionName('conditions')} requires a breadth-first search of all states: remove ${optionName(partial)}`,
+    );
   if (options.memoryPercent === 0) rejectOptions(`${optionName('memoryPercent')} must be above 0`);
   if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
 }

@@ -1,6 +1,7 @@
 import type { Check, Waiver } from '@synod/checklist/internal';
 import type { Conjunct, PathState } from '@synod/compiler';
 import type { Ending } from '@synod/compiler/explore';
+import { type Judgements, judgeConditions } from './conditions.js';
 import type { Job } from './job.js';
 import type { LivenessResult, LivenessViolation } from './liveness/check.js';
 import type { PostconditionResult } from './postcondition.js';
@@ -23,6 +24,7 @@ export interface PhaseResults {
   /** The result of checking that a goal is reachable from every reachable state (AG EF), if requested. */
   readonly alwaysPossible: AlwaysPossibleResult | undefined;
   readonly postconditions: readonly PostconditionResult[];
+  readonly judgements?: Judgements;
   /** What another engine leaves in doubt. */
   readonly doubts?: readonly Doubt[];
   readonly durationMs: number;
@@ -69,7 +71,10 @@ export async function runPhases(job: Job, onProgress?: Parameters<Phases>[1]): P
   if (search.ending.type === 'complete' && lacksGraph && job.options.signal?.aborted === true)
     return stoppedResults(job, search, 'interrupt');
   const hasLaterPhase =
-    goal !== undefined || hasTemporalProperties(job.model) || (job.config.postconditions ?? []).length > 0;
+    goal !== undefined ||
+    job.options.conditions === true ||
+    hasTemporalProperties(job.model) ||
+    (job.config.postconditions ?? []).length > 0;
   const hasNoFinding = ['complete', 'limit', 'memory', 'cancelled'].includes(search.ending.type);
   if (violationIn(search) !== undefined || (hasLaterPhase && hasNoFinding)) await onProgress?.(search, false);
   const alwaysPossible = checkGoal?.(search.ending);
@@ -81,7 +86,10 @@ export async function runPhases(job: Job, onProgress?: Parameters<Phases>[1]): P
     (job.config.postconditions ?? []).length === 0
       ? []
       : (await import('./postcondition.js')).checkPostconditions(job, search, outcome, durationMs);
-  return { search, outcome, liveness, alwaysPossible, postconditions, durationMs };
+  const results = { search, outcome, liveness, alwaysPossible, postconditions, durationMs };
+  if (job.options.conditions !== true || outcome.type !== 'complete') return results;
+  const judgements = await judgeConditions(job, search);
+  return { ...results, judgements, durationMs: performance.now() - job.startTime };
 }
 
 async function checkLiveness(job: Job, search: Search): Promise<LivenessResult | undefined> {

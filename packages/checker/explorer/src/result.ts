@@ -1,5 +1,5 @@
 import type { MemoryLimit } from '@synod/compiler/explore';
-import type { EvaluationError } from '@synod/tla';
+import type { EvaluationError, Place } from '@synod/tla';
 import type { Trace } from './trace.js';
 
 /** The result of `checkModel`. Only the verdict `holds` is a pass. */
@@ -121,6 +121,8 @@ export interface ResultDetails {
   readonly unfairLoops: readonly UnfairLoop[];
   /** With `coverage`: the steps of each action. */
   readonly coverage?: readonly ActionCoverage[] | undefined;
+  /** With `conditions`: the conditions of the actions that the model does not test. */
+  readonly conditions?: ConditionsResult | undefined;
   /** With `continueAfterViolation` and the verdict `violated`: each violated check in the order found, starting with `violation`. */
   readonly violations?: readonly FoundViolation[] | undefined;
 }
@@ -143,6 +145,27 @@ export interface ActionCoverage {
    * steps of the actions that this one consists of. The number is approximate if the search ended early.
    */
   readonly steps: number;
+}
+
+/** Which conditions of the actions the model tests. An empty list does not prove that the model is large enough. */
+export interface ConditionsResult {
+  /** The number of conditions. It is 0 if the model was not compiled in time. */
+  readonly total: number;
+  readonly untested: readonly UntestedCondition[];
+  /** How many were shown neither to be tested nor to be untested. */
+  readonly undecided: number;
+  /** Present unless every condition was judged. */
+  readonly reason?: string | undefined;
+}
+
+/** A condition that decides nothing: either the model is too small to test it, or it is redundant. */
+export interface UntestedCondition {
+  readonly text: string;
+  readonly place: Place;
+  /** The definition that contains it. */
+  readonly definition: string;
+  /** If the condition always has one of these values, the same states and steps result. */
+  readonly values: readonly boolean[];
 }
 
 /** The size of the search. The counts equal those of TLC with one worker. */

@@ -24,6 +24,8 @@ export interface Search extends EngineExploration {
   readonly externalEngine?: string;
   /** Present if the temporal properties were already decided during the search. */
   readonly liveness?: LivenessResult | undefined;
+  /** With `conditions`: the graph of a complete search. Unlike `graph`, it may be reduced by VIEW or SYMMETRY. */
+  readonly explored?: EngineExploration['graph'];
   /** Present if temporal properties were checked on a partial graph. */
   readonly atomCache?: AtomCache | undefined;
 }
@@ -67,14 +69,14 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
     recordsGraph && options.alwaysPossible === undefined
       ? (await import('./liveness/check.js')).partialGraphChecker()
       : undefined;
-  const search = await exploreEngine(model.engine, {
+  const { graph, partialGraph, ...found } = await exploreEngine(model.engine, {
     ...stop,
     ...(onPrint === undefined ? {} : { onPrint }),
     limit,
     memory,
     check: engineChecks(job),
     depthFirst,
-    steps: recordsGraph,
+    steps: recordsGraph || options.conditions === true,
     keepStates: recordSources(job).length > 0,
     sampleSize: job.claims.length > 0 ? sampleSize : 0,
     onPartialGraph: partialChecker?.onPartialGraph,
@@ -84,6 +86,12 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
       onSearch({ ...notStarted, ...counts });
     },
   });
+  const search: Search = {
+    ...found,
+    ...(recordsGraph && graph && { graph }),
+    ...(recordsGraph && partialGraph && { partialGraph }),
+    ...(options.conditions === true && { explored: graph }),
+  };
   // `judged` lists the temporal properties that the search has already decided.
   const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
   if (!needsGraph || recordsGraph || search.ending.type !== 'complete' || search.left !== undefined)

@@ -11,6 +11,7 @@ import { formatError, thousands } from '@synod/tla';
 import { actionCoverage } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
+import { conditionsResult } from './conditions.js';
 import { type Job, type Request, searchRestrictions, symmetryName } from './job.js';
 import { deadActions } from './left-out.js';
 import { describeMemoryLimit } from './memory-limit.js';
@@ -96,6 +97,7 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
   'never-false',
   'never-enabled',
   'unused-action',
+  'untested-condition',
   'false-theorem',
   'skipped-evaluation',
   'vacuity-unknown',
@@ -166,6 +168,9 @@ function detailsWithoutSearch(request: Request, { passed, unchecked }: Decision)
     alwaysPossible: undefined,
     unfairLoops: [],
     ...(request.options.coverage === true && { coverage: [] }),
+    ...(request.options.conditions === true && {
+      conditions: { total: 0, untested: [], undecided: 0, reason: 'the model was not compiled' },
+    }),
   };
 }
 
@@ -259,6 +264,7 @@ async function detailsOf(
     alwaysPossible,
     unfairLoops: await unfairLoopsOf(job, results),
     ...(job.options.coverage === true && { coverage }),
+    ...(job.options.conditions === true && { conditions: conditionsResult(job, results.judgements) }),
   };
 }
 

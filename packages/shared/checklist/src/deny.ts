@@ -22,6 +22,7 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'never-false',
   'never-enabled',
   'unused-action',
+  'untested-condition',
   'unordered-processes',
   'order-dependent',
   'skipped-evaluation',

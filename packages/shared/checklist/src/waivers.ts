@@ -269,6 +269,11 @@ export const waivers = {
   'never-enabled': 'it is never enabled',
   /** `explore`: The module defines an action that nothing uses. */
   'unused-action': 'it is missing from the next-state relation',
+  /**
+   * `explore --conditions`: A condition of an action [decides nothing](untested-conditions.md) in this model, or could
+   * not be judged. Check a larger model, unless the condition is redundant.
+   */
+  'untested-condition': 'the model is too small to test it, or it is redundant',
   /** `explore`: A theorem claims an invariant that the cfg file omits, and that is false in a reachable state. */
   'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
   /** `explore`, `validate`: An action property skipped a large `\E` that could not match the step, and so any evaluation error in it. */

@@ -72,6 +72,8 @@ export interface EmitOptions {
   readonly memo?: boolean | undefined;
   /** The operators that can be looked up by name. The default is all of them. */
   readonly operatorNames?: ReadonlySet<string> | undefined;
+  /** The growing sets of another program, on whose states this one will run. */
+  readonly sets?: readonly number[];
 }
 
 /**
@@ -82,7 +84,7 @@ export interface EmitOptions {
  */
 export function emitProgram(
   lowered: Lowered,
-  { labels, countSteps = false, memo = true, operatorNames }: EmitOptions,
+  { labels, countSteps = false, memo = true, operatorNames, sets: givenSets }: EmitOptions,
 ): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const formulas = searchFormulas(lowered);
@@ -98,7 +100,7 @@ export function emitProgram(
   const isIncremental = memo && (followsTraces || isStressTest);
   // The query operators only select steps, so no set depends on them.
   const hasOwnEffects = hasEffects && formulas.some((formula) => hasOwnEffect(formula, lowering.facts));
-  const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
+  const sets = new Set(givenSets ?? (isMemoized && next !== undefined ? growingSets([init, next]) : []));
   const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
   const applied = (isMemoized ? lowered.invariants : []).flatMap(
     ({ body }) => computeReadSet(body, readSetContext, new Set()).applied,

@@ -12,6 +12,8 @@ export interface Lowered
   readonly init: Plan;
   /** Undefined if the model has no next-state relation. */
   readonly next: Plan | undefined;
+  /** The formula that `next` was planned from. */
+  readonly nextAction?: Formula | undefined;
   readonly invariants: readonly Named[];
   readonly constraints: readonly Named[];
   readonly actionConstraints: readonly Named[];

@@ -47,17 +47,19 @@ export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, co
 /**
  * Copies a formula and the definitions that it uses, replacing subformulas wherever they occur.
  *
- * @param replacementOf returns undefined to keep a subformula. It is not applied within constant definitions.
+ * @param replacementOf returns undefined to keep a subformula. Only in the `scope` `all` is it applied within constant definitions.
  */
 export function replaceThroughCalls(
   root: Formula,
   replacementOf: (formula: Formula) => Formula | undefined,
   { facts: analysis, nextId }: Lowering,
+  scope: 'all' | 'state' = 'state',
 ): Formula {
   const copies = new Map<Definition, Definition>();
   const copyDefinition = (definition: Definition): Definition => {
     const { now, next } = analysis.readsOf(definition);
-    const existing = !definition.inner && now.size + next.size === 0 ? definition : copies.get(definition);
+    const isKept = scope === 'state' && !definition.inner && now.size + next.size === 0;
+    const existing = isKept ? definition : copies.get(definition);
     if (existing !== undefined) return existing;
     const copied = { ...definition, id: nextId() };
     copies.set(definition, copied);

@@ -62,6 +62,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       variables,
       init,
       next,
+      nextAction: behaviour.next,
       actions: [...new Map(actions).values()],
       invariants: config.invariants.map((name) => lowerNamed(name, 'INVARIANT')),
       constraints: config.constraints.map((name) => lowerNamed(name, 'CONSTRAINT')),

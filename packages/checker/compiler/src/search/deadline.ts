@@ -86,7 +86,7 @@ export async function runTimeSliced<Result>(
   options: StopConditions,
   inContext: InContext,
   step: () => Result | undefined,
-  afterSlice: () => void,
+  afterSlice?: () => void,
 ): Promise<Result | 'cancelled'> {
   const work = (): Result | undefined => {
     const end = performance.now() + sliceMs;
@@ -99,7 +99,7 @@ export async function runTimeSliced<Result>(
     const outcome = inContext(() => withTimeLimit(options)(work));
     if (outcome === undefined) return 'cancelled';
     if (outcome.value !== undefined) return outcome.value;
-    afterSlice();
+    afterSlice?.();
     await new Promise((resolve) => {
       (nodeProcess === undefined ? setTimeout : setImmediate)(resolve);
     });

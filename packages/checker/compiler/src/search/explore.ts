@@ -132,12 +132,7 @@ async function findWitnesses(
   options: EngineExploreOptions,
 ): Promise<ReadonlySet<string> | 'cancelled' | undefined> {
   const repeat = <Result>(step: () => Result | undefined): Promise<Result | 'cancelled'> =>
-    runTimeSliced(
-      options,
-      (work) => work(),
-      step,
-      () => undefined,
-    );
+    runTimeSliced(options, (work) => work(), step);
   const { witnesses } = run;
   const possibilities = run.seekPossibilities(possible);
   if (possibilities && (await repeat(() => possibilities.next().value)) === 'cancelled') return 'cancelled';

@@ -30,6 +30,7 @@ export interface ExploreFlags extends DenyOption, OverriddenOption {
   /** Whether to show the cycles that only the fairness conditions exclude. */
   readonly unfair?: boolean;
   readonly coverage?: boolean;
+  readonly conditions?: boolean;
   readonly continue?: boolean;
   readonly until?: string;
   readonly simulate?: boolean;
@@ -60,6 +61,7 @@ export interface ExploreFlags extends DenyOption, OverriddenOption {
 export const flagNames: Readonly<Record<OptionName, string>> = {
   alwaysPossible: '--always-possible',
   check: '--check',
+  conditions: '--conditions',
   continueAfterViolation: '--continue',
   depthFirst: '--depth-first',
   invariants: '--invariant',
@@ -99,6 +101,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     memoize: flags.memo,
     symmetry: flags.symmetry,
     coverage: flags.coverage,
+    conditions: flags.conditions,
     continueAfterViolation: flags.continue,
     explainFairness: flags.unfair,
     alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },

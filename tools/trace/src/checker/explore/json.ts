@@ -35,6 +35,7 @@ export function reportJson(report: Report): string {
     unchecked: conclusion.unchecked.map((check) => ({ ...check, type: check.kind, why: check.reason })),
     records: stats.records,
     coverage: result.coverage,
+    conditions: result.conditions,
     ignored: result.ignored,
     warnings: result.warnings,
     symmetry: result.symmetry ?? null,

@@ -62,6 +62,7 @@ export function summaryText(report: Report): string {
     outcomeLine(report),
     ...rows.map(([label, text]) => `  ${label.padEnd(9)}${text}`),
     ...uncheckedLines(conclusion.unchecked),
+    ...conditionLines(report),
     ...coverageLines(report),
     ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
@@ -105,6 +106,15 @@ function partlyChecked({ result, search }: Report): readonly string[] {
   const checks = checkedText(result.unchecked.filter(({ status }) => status === 'partial'));
   if (!isStopped || result.stats.walks !== undefined || result.stats.states === 0 || checks === '') return [];
   return [`${checks} (no violation so far)`];
+}
+
+/** The untested conditions themselves are among the unchecked lines. */
+export function conditionLines({ result: { conditions } }: Report): readonly string[] {
+  if (conditions === undefined) return [];
+  const { total, untested, undecided, reason } = conditions;
+  const open = reason === undefined ? '' : `, ${undecided} undecided (${reason})`;
+  const counts = `${total - untested.length - undecided} tested, ${untested.length} untested${open}`;
+  return [`conditions: ${counts}; even an empty list does not prove that the model is large enough`];
 }
 
 function coverageLines({ result: { coverage = [] } }: Report): readonly string[] {
