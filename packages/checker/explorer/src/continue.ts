@@ -24,7 +24,7 @@ export function withViolations(last: CheckResult, earlier: readonly FoundViolati
   const [first] = violations;
   if (first === undefined) return last;
   // Only the fields of an inconclusive verdict are removed, so a new field of the result is kept.
-  const { reason = '', error: _error, errorTrace: _trace, ...details } = last as InconclusiveResult;
+  const { reason, error: _error, errorTrace: _trace, ...details } = last as InconclusiveResult;
   const { model } = details;
   const withoutModel = (text: string): string => text.slice(`${model}: `.length);
   const wasStopped = ['error', 'aborted', 'timeout', 'max-states', 'memory'].includes(reason);

@@ -100,7 +100,7 @@ it.each([
   const { verdict, unchecked, warnings } = await checkLift({ constant: [`Top=${top}`] });
   expect(verdict).toBe(expected);
   expect(warnings.join('\n')).toContain(`Top=${top}`);
-  if (expected === 'holds') expect(unchecked).toEqual([]);
+  expect(unchecked.filter(({ status }) => status === 'skipped')).toEqual([]);
 });
 
 it('does not let an override excuse a skipped check, or escape deny', async () => {
