@@ -15,6 +15,7 @@ testPages([
   ['docs/check/refinement.md'],
   ['docs/check/large-models.md'],
   ['docs/reference/vacuity.md'],
+  ['docs/reference/untested-conditions.md'],
   ['docs/reference/events-and-values.md'],
   ['docs/check/ci.md'],
   ['docs/check/web-ui.md'],

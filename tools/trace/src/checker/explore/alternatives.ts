@@ -41,7 +41,8 @@ export function alternatives({ result, source, search, flags }: Report): readonl
   const onTlc = flags.engine === 'tlc' || !runsOnTlc ? [] : [{ command: `${explore} --engine tlc`, does }];
   if (memoryLimit !== undefined) {
     const sameSearch = [explore, ...searchFlags(flags)].join(' ');
-    const needsSynod = flags.until !== undefined || flags.alwaysPossible !== undefined;
+    const needsSynod =
+      flags.until !== undefined || flags.alwaysPossible !== undefined || flags.conditions === true;
     return [...withHigherLimit(sameSearch, memoryLimit, flags), ...(needsSynod ? [] : onTlc)];
   }
   return [
@@ -67,6 +68,7 @@ function searchFlags(flags: ExploreFlags): readonly string[] {
     '--symmetry': flags.symmetry,
     '--depth-first': flags.depthFirst,
     '--continue': flags.continue,
+    '--conditions': flags.conditions,
     '--until': flags.until,
     '--always-possible': flags.alwaysPossible,
     '--without': flags.without?.join(','),

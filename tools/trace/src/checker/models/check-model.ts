@@ -9,7 +9,7 @@ import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { checkInTerminal } from '../explore/handler.js';
 import { reportJson } from '../explore/json.js';
 import { perViolation, type Report, toReport } from '../explore/report.js';
-import { outcomeText, simulationNotes } from '../explore/summary.js';
+import { conditionLines, outcomeText, simulationNotes } from '../explore/summary.js';
 import { selectEngine } from '../explore/tlc/select.js';
 import { caseAnnotations } from '../reports/github.js';
 import { verdictCase } from '../reports/publish.js';
@@ -35,6 +35,7 @@ export async function checkModel(model: Model, given: ExploreFlags): Promise<Row
     notes: [
       ...simulationNotes(report),
       ...uncheckedLines(conclusion.unchecked),
+      ...conditionLines(report),
       ...otherWarnings(report).map((text) => `warning: ${text}`),
     ],
     test: junitCase(report),
@@ -101,7 +102,7 @@ function withExpectation(row: Row, report: Report, expected: readonly Check[], {
     ...row,
     conclusion,
     outcome,
-    notes: uncheckedLines(unchecked),
+    notes: [...uncheckedLines(unchecked), ...conditionLines(report)],
     test: verdictCase(name, conclusion, { text, seconds }),
     annotations: caseAnnotations('check', [verdictCase(name, conclusion, { text: outcome, place })]),
   };
