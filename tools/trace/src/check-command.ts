@@ -45,11 +45,11 @@ function inheritOptions(command: Command): Command {
   return command;
 }
 
-function valuesFor<Flags>(add: CommandDefinition, values: object, omitted: readonly string[]): Flags {
+function valuesFor(add: CommandDefinition, values: object, omitted: readonly string[]): object {
   const names = new Set(['color', ...optionsOf(add).map((option) => option.attributeName())]);
   return Object.fromEntries(
     Object.entries(values).filter(([name]) => names.has(name) && !omitted.includes(name)),
-  ) as Flags;
+  );
 }
 
 export const addCheck: CommandDefinition = defineCheckingCommand(
@@ -76,11 +76,11 @@ synod check MCPaxosTiny --json`,
     const cfg = ['cfg', 'config'];
     return (await import('./checker/models/handler.js')).checkModelsCommand(
       plan,
-      valuesFor<ExploreFlags>(addExplore, values, engine === 'tlc' ? cfg : [...cfg, 'engine']),
-      valuesFor<ValidateOptions>(addValidate, values, [
+      valuesFor(addExplore, values, engine === 'tlc' ? cfg : [...cfg, 'engine']) as ExploreFlags,
+      valuesFor(addValidate, values, [
         ...((options.spec ?? options.graph) === undefined ? cfg : []),
         ...(engine === 'synod' ? ['engine'] : []),
-      ]),
+      ]) as ValidateOptions,
     );
   },
   {},

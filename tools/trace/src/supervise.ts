@@ -76,9 +76,10 @@ export interface ChildEnd {
   readonly isOutOfMemory: boolean;
 }
 
+const runsScript = (word = ''): boolean => /^(?:-e|-p|-pe|--eval|--print|--input-type)$/.test(word);
+
 /** With `node -e`, the child would run the caller's script instead of its entry, and so start another child, without end. */
 function nodeOptions(): readonly string[] {
-  const runsScript = (word = ''): boolean => /^(?:-e|-p|-pe|--eval|--print|--input-type)$/.test(word);
   return process.execArgv.filter(
     (word, index, all) => !runsScript(word.split('=', 1)[0]) && !runsScript(all[index - 1]),
   );

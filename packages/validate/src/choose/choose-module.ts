@@ -11,7 +11,7 @@ import type { TraceReport } from '@synod/trace-validation/internal';
 import type { ValidationContext } from '../context.js';
 import type { Settings } from '../options.js';
 import { asInputError } from '../run/run-stream.js';
-import { cfgOf, findModels, findModules, type OwnModel } from './find-models.js';
+import { cfgOf, findModels, findNamedModules, type OwnModel } from './find-models.js';
 
 type Header = Pick<TraceHeader, 'place'> & Partial<Pick<TraceHeader, 'spec' | 'model'>>;
 
@@ -73,7 +73,9 @@ async function decide(
   const dirs = models.map(({ named }) => dirname(named));
   const firstEdited = (roots: readonly string[], near: readonly string[]): string | undefined =>
     [...textsOf(roots)]
-      .flatMap(([module, text]) => findModules(module, near, context).filter((file) => differs(file, text)))
+      .flatMap(([module, text]) =>
+        findNamedModules(module, near, context).filter((file) => differs(file, text)),
+      )
       .at(0);
   const file = dirs.map((home) => firstEdited([name], [home])).find(Boolean);
   if (own === undefined || file === undefined) {

@@ -61,14 +61,10 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
   const { graph, spec, engine } = options;
   const chooseOwn = (model: OwnModel | InputError, opened?: Model): Promise<EngineChoice> => {
     if (model instanceof InputError) throw model;
-    const own = {
-      ...options,
-      spec: model.spec,
-      library: model.library,
-      ...(model.cfg && { cfg: model.cfg }),
-    };
+    const { named: _, ...files } = model;
+    const own = { ...options, ...files };
     const open = async (): Promise<Model> => opened ?? openSelected(host, own, expired);
-    return chooseForUserFiles(own, () => once(JSON.stringify([own.spec, own.cfg]), open));
+    return chooseForUserFiles(own, () => once(JSON.stringify(files), open));
   };
   return async (trace) => {
     // The ReplicatedLog runs that `--engine window` supports are separated and validated before this point.

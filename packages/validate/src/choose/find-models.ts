@@ -6,7 +6,7 @@ import type { ValidationContext } from '../context.js';
 /** The options that open a model. Without `cfg`, it has the module's own. */
 export interface OwnModel {
   readonly spec: string;
-  readonly cfg?: string | undefined;
+  readonly cfg?: string;
   readonly library: readonly string[];
   /** The module that the trace names: `spec`, or one that it extends. */
   readonly named: string;
@@ -16,7 +16,7 @@ export const cfgOf = ({ spec, cfg }: Pick<OwnModel, 'spec' | 'cfg'>): string =>
   cfg ?? `${spec.replace(/\.tla$/i, '')}.cfg`;
 
 /** The first module of that name in `near` or a library directory, or else all in the directories of the models. */
-export function findModules(
+export function findNamedModules(
   name: string,
   near: readonly string[],
   { options: { library = [] }, host: { moduleDirs = [] } }: ValidationContext,
@@ -27,6 +27,8 @@ export function findModules(
   return first === undefined ? filesIn(moduleDirs) : [first];
 }
 
+const pathsOf = (model: OwnModel): string => [resolve(model.spec), resolve(cfgOf(model))].join();
+
 /**
  * The models of the command that are or extend the module. If `NAME.tla` with `NAME.cfg` is among them, it is the only
  * one, and if none fits, it is the fallback.
@@ -34,18 +36,18 @@ export function findModules(
 export function findModels(name: string, dir: string, context: ValidationContext): readonly OwnModel[] {
   const { library = [] } = context.options;
   const { models = [], moduleDirs = [] } = context.host;
-  const defaults = findModules(name, [dir], context).map((spec) => ({
+  const defaults = findNamedModules(name, [dir], context).map((spec) => ({
     spec,
     named: spec,
     library: [...library, ...moduleDirs],
   }));
-  const fitting = models.flatMap(({ module: spec, cfg, extended, isExcluded }) => {
-    const named = extended.find((file) => basename(file).slice(0, -4) === name);
-    return named === undefined ? [] : { spec, cfg, named, library, isExcluded };
-  });
-  const pathsOf = (model: OwnModel): string => [resolve(model.spec), resolve(cfgOf(model))].join();
+  const fitting = (among: typeof models): readonly OwnModel[] =>
+    among.flatMap(({ module: spec, cfg, extended }) => {
+      const named = extended.find((file) => basename(file).slice(0, -4) === name);
+      return named === undefined ? [] : { spec, cfg, named, library };
+    });
   const [only, other] = defaults.map(pathsOf);
-  const preferred = fitting.filter((model) => other === undefined && pathsOf(model) === only);
-  const included = fitting.filter(({ isExcluded }) => !isExcluded);
+  const preferred = fitting(models).filter((model) => other === undefined && pathsOf(model) === only);
+  const included = fitting(models.filter(({ isExcluded }) => !isExcluded));
   return [preferred, included].find(({ length }) => length > 0) ?? defaults;
 }

@@ -63,13 +63,14 @@ export async function checkModelsCommand(
   return conclusion;
 }
 
+/** Only their own options say what a run is, so such traces divide themselves. */
+const isWhole = (job: Job): boolean => job.type === 'traces' && job.hasOwnOptions;
+
 function selectShard(
   { jobs, files: found }: Plan,
   shard: Shard | undefined,
 ): { readonly jobs: readonly Job[]; readonly shard?: ShardReport } {
   if (shard === undefined) return { jobs };
-  // Only their own options say what a run is, so such traces divide themselves.
-  const isWhole = (job: Job): boolean => job.type === 'traces' && job.hasOwnOptions;
   const files = [...new Set(jobs.filter((job) => !isWhole(job)).flatMap(filesOf))];
   const namesInDirectory = new Map(found.map(({ file, name }) => [file, name]));
   const own = new Set(filesOfShard({ files, namesInDirectory }, shard));

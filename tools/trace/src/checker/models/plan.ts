@@ -149,6 +149,9 @@ function modelJobs({ modules, cfgs, referenced }: Files): readonly Job[] {
   return jobs;
 }
 
+const kept = (files: readonly Found[]): readonly string[] =>
+  files.flatMap(({ file, isExcluded }) => (isExcluded ? [] : file));
+
 /** Only reading a trace shows which module it names, so each job has all the models to choose from. */
 function traceJobs(
   { ownTraces = [], project }: CheckRequest,
@@ -165,8 +168,6 @@ function traceJobs(
     ...model,
     extended: (extensions.get(resolve(model.module)) ?? []).map((file) => relative('.', file)),
   }));
-  const kept = (files: readonly Found[]): readonly string[] =>
-    files.flatMap(({ file, isExcluded }) => (isExcluded ? [] : file));
   const moduleDirs = distinctPaths(
     [...checked.map(({ module }) => module), ...kept(modules)].map((file) => dirname(file)),
   );

@@ -47,7 +47,7 @@ function verdictText(
   repeated?: Row,
 ): string {
   const isEvident =
-    module === undefined || test.name !== cfg || cfg?.startsWith(module.slice(0, -'.tla'.length)) !== false;
+    module === undefined || test.name !== cfg || cfg.startsWith(module.slice(0, -'.tla'.length));
   const text = repeated ? `same reason as ${repeated.test.name}` : (reason?.split('\n', 1)[0] ?? outcome);
   return `${labels[conclusion.verdict]}: ${text}${isEvident ? '' : ` (${module})`}`;
 }

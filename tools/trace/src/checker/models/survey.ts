@@ -93,15 +93,8 @@ export interface Files {
 }
 
 /** @throws InputError if a pattern matches nothing, or a directory cannot be read */
-export async function findFiles({
-  operands,
-  ownTraces = [],
-  cfg,
-  spec,
-  libraries,
-  exclude,
-  tracesOnly,
-}: CheckRequest): Promise<Files> {
+export async function findFiles(request: CheckRequest): Promise<Files> {
+  const { operands, ownTraces = [], cfg, spec, libraries, exclude, tracesOnly } = request;
   const isExcluded = exclusionTest(exclude);
   const paths = expandPatterns(operands);
   const named = new Set(paths.map((path) => resolve(path)));
@@ -184,6 +177,9 @@ function ownCfgOf(module: string, given: string | undefined, cfgs: Files['cfgs']
   };
 }
 
+const withRealPath = (file: string): readonly string[] =>
+  existsSync(file) ? [file, realpathSync(file)] : [file];
+
 function readModules(
   roots: readonly string[],
   libraries: readonly string[],
@@ -211,8 +207,6 @@ function readModules(
     return [...closure];
   };
   const paths = [...new Set(roots.map((file) => resolve(file)))];
-  const withRealPath = (file: string): readonly string[] =>
-    existsSync(file) ? [file, realpathSync(file)] : [file];
   return {
     closures: new Map(paths.map((root) => [root, closureOf(root, 'all').flatMap(withRealPath)])),
     extensions: new Map(paths.map((root) => [root, closureOf(root, 'extended')])),

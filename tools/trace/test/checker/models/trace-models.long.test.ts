@@ -208,10 +208,8 @@ it('rests the verdict on a trace only on files that its report names', async () 
     const { verdict, cfg, against, reason, models } = await judge();
     const context = JSON.stringify({ given, trace, files: Object.keys(texts) });
     seen.add(verdict);
-    if (cfg === undefined) {
-      expect(reason, context).toContain('may be');
-      continue;
-    }
+    expect(cfg ?? reason, context).toMatch(/\.cfg$|may be/);
+    if (cfg === undefined) continue;
     expect(models, context).toContain(cfg);
     expect(verdict, context).toBe(readFileSync(cfg, 'utf8') === seats(2) ? 'conforms' : 'diverges');
     for (const file of Object.keys(texts).map((name) => join(dir, name))) {

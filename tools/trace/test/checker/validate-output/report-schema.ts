@@ -198,6 +198,7 @@ const execution = z.strictObject({
   files: z.array(z.string()),
   spec: z.string(),
   against: z.string(),
+  cfg: z.string().optional(),
   engine: z.enum(['graph', 'model', 'spec', 'tlc']),
   verdict,
   reason: z.string().optional(),
