@@ -19,8 +19,8 @@ export interface CommandModels {
     readonly cfg: string;
     /** The module and all that it extends, directly or not. */
     readonly extended: readonly string[];
-    /** A trace gets an excluded model only if it is `NAME.cfg` of the module that the trace names. */
-    readonly isExcluded: boolean;
+    /** A model that expects a violation allows a bug, so it is no trace's model unless it is the default. */
+    readonly mustFail: boolean;
   }[];
   /** Where to look for a module that no model fits. */
   readonly moduleDirs?: readonly string[];

@@ -78,7 +78,7 @@ synod check MCPaxosTiny --json`,
       plan,
       valuesFor(addExplore, values, engine === 'tlc' ? cfg : [...cfg, 'engine']) as ExploreFlags,
       valuesFor(addValidate, values, [
-        ...((options.spec ?? options.graph) === undefined ? cfg : []),
+        ...((options.spec ?? options.graph ?? options.models) === undefined ? cfg : []),
         ...(engine === 'synod' ? ['engine'] : []),
       ]) as ValidateOptions,
     );

@@ -95,7 +95,7 @@ function requestOf({ operands, given, values, unknownTo, project }: Parsed): Che
       );
     if (split.traces.length === 0)
       throw usageError('--models needs traces: name some, or pass the models to "synod check"');
-    const cfgs = values('--spec', '--graph').length > 0 ? { specCfg: cfg } : { cfg };
+    const cfgs = values('--spec', '--graph', '--models').length > 0 ? { specCfg: cfg } : { cfg };
     return {
       ...common,
       ...cfgs,

@@ -21,8 +21,8 @@ interface Decision {
   /** Whether `own` is used even if Synod has a module of that name. */
   readonly wins?: boolean;
   readonly opened?: Model;
-  /** An edited copy of a bundled module, and why the bundled one is used all the same. */
-  readonly edited?: { readonly file: string; readonly obstacle: string } | undefined;
+  /** The user's file that a verdict of the bundled module does not cover. */
+  readonly passedOver?: { readonly file: string; readonly reason: string } | undefined;
 }
 
 /** The modules that an engine loads besides the one in the header. */
@@ -51,7 +51,7 @@ export async function chooseModule(
   const ofModel = await decision(model, true);
   if (ofModel.wins === true) return ofModel;
   const ofSpec = await decision(spec);
-  return { ...ofSpec, edited: ofModel.edited ?? ofSpec.edited };
+  return { ...ofSpec, passedOver: ofModel.passedOver ?? ofSpec.passedOver };
 }
 
 async function decide(
@@ -80,13 +80,20 @@ async function decide(
   const file = dirs.map((home) => firstEdited([name], [home])).find(Boolean);
   if (own === undefined || file === undefined) {
     const loose = firstEdited([name, ...(engineModules.get(name) ?? [])], [...dirs, dir]);
-    const obstacle = `it is no part of a model of ${name} that you have`;
-    return { own, edited: loose === undefined ? undefined : { file: loose, obstacle } };
+    if (loose !== undefined) return { own, ...edited(loose, `you have no model of ${name} that uses it`) };
+    const cfg = models.find((model) => model.cfg !== undefined)?.cfg;
+    const reason = `your ${name}.tla is a copy of the bundled one, so the trace did not use this model. To use it, pass --spec and --cfg`;
+    return { own, passedOver: cfg === undefined ? undefined : { file: cfg, reason } };
   }
   if (ballots !== undefined || (engine !== 'spec' && engine !== 'tlc'))
-    return { own, edited: { file, obstacle: '--engine or --ballots selects it' } };
+    return { own, ...edited(file, '--engine or --ballots selects it') };
   if (own instanceof InputError) return { own, wins: true };
   return once([own], () => tryOwn(own, file, context));
+}
+
+function edited(file: string, obstacle: string): Decision {
+  const reason = `it differs from the bundled module, which was used because ${obstacle}. To use yours, pass its model with --spec`;
+  return { passedOver: { file, reason } };
 }
 
 function ambiguity(name: string, models: readonly OwnModel[]): InputError {
@@ -100,7 +107,7 @@ async function tryOwn(own: OwnModel, file: string, context: ValidationContext): 
   const { engine, constant } = context.options;
   const { expired } = context.search;
   const cfg = cfgOf(own);
-  if (!existsSync(cfg)) return { own, edited: { file, obstacle: `there is no ${cfg}` } };
+  if (!existsSync(cfg)) return { own, ...edited(file, `there is no ${cfg}`) };
   try {
     if (engine !== 'tlc')
       return { own, wins: true, opened: await openSpecification({ spec, cfg, library, constant, expired }) };
@@ -109,7 +116,7 @@ async function tryOwn(own: OwnModel, file: string, context: ValidationContext): 
     const error = asInputError(thrown);
     // A timeout, a false ASSUME or a wrong option must not end in a pass against another module.
     if (!['limit', 'assumption', 'options'].includes(error.code))
-      return { own, edited: { file, obstacle: `yours cannot be loaded (${formatError(error)})` } };
+      return { own, ...edited(file, `yours cannot be loaded (${formatError(error)})`) };
   }
   return { own, wins: true };
 }
@@ -151,13 +158,14 @@ export async function withPassedOverModule(
   if (report.cfg !== undefined || report.verdict === 'could not tell') return report;
   const headers = report.files.map((file) => ({ spec: report.spec, ...header, place: { file } }));
   for (const one of [...(header ? [header] : []), ...headers]) {
-    const { own, wins, edited } = await chooseModule(one, context);
-    const isElsewhere = wins === true && own !== undefined && !(own instanceof InputError);
-    const { file, obstacle } = isElsewhere
-      ? { file: own.named, obstacle: 'the header or mapping of the run is in another directory' }
-      : (edited ?? {});
-    if (file === undefined) continue;
-    const reason = `it differs from the bundled module, which was used because ${obstacle}. To use yours, pass its model with --spec`;
+    const decision = await chooseModule(one, context);
+    const { own, wins } = decision;
+    const { passedOver } =
+      wins === true && own !== undefined && !(own instanceof InputError)
+        ? edited(own.named, 'the header or mapping of the run is in another directory')
+        : decision;
+    if (passedOver === undefined) continue;
+    const { file, reason } = passedOver;
     const check = { kind: 'cfg', name: file, status: 'waived', waiver: 'left-out', reason } as const;
     return { ...report, unchecked: [...(report.unchecked ?? []), check] };
   }

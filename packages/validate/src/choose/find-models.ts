@@ -1,7 +1,8 @@
 // Finds the user's models that a module's name may mean.
 import { existsSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { ValidationContext } from '../context.js';
+import { realPath } from '../find/walk-files.js';
 
 /** The options that open a model. Without `cfg`, it has the module's own. */
 export interface OwnModel {
@@ -27,27 +28,29 @@ export function findNamedModules(
   return first === undefined ? filesIn(moduleDirs) : [first];
 }
 
-const pathsOf = (model: OwnModel): string => [resolve(model.spec), resolve(cfgOf(model))].join();
+const real = (file: string): string => realPath(file) ?? file;
+const pathsOf = (model: OwnModel): string => [model.spec, cfgOf(model)].map(real).join();
 
 /**
  * The models of the command that are or extend the module. If `NAME.tla` with `NAME.cfg` is among them, it is the only
- * one, and if none fits, it is the fallback.
+ * one, and if none fits, it is the fallback. A model of a namesake does not fit.
  */
 export function findModels(name: string, dir: string, context: ValidationContext): readonly OwnModel[] {
   const { library = [] } = context.options;
   const { models = [], moduleDirs = [] } = context.host;
-  const defaults = findNamedModules(name, [dir], context).map((spec) => ({
+  const modules = new Map(findNamedModules(name, [dir], context).map((file) => [real(file), file]));
+  const defaults = Array.from(modules.values(), (spec) => ({
     spec,
     named: spec,
     library: [...library, ...moduleDirs],
   }));
   const fitting = (among: typeof models): readonly OwnModel[] =>
     among.flatMap(({ module: spec, cfg, extended }) => {
-      const named = extended.find((file) => basename(file).slice(0, -4) === name);
+      const named = extended.find((file) => modules.has(real(file)));
       return named === undefined ? [] : { spec, cfg, named, library };
     });
   const [only, other] = defaults.map(pathsOf);
   const preferred = fitting(models).filter((model) => other === undefined && pathsOf(model) === only);
-  const included = fitting(models.filter(({ isExcluded }) => !isExcluded));
-  return [preferred, included].find(({ length }) => length > 0) ?? defaults;
+  const correct = fitting(models.filter(({ mustFail }) => !mustFail));
+  return [preferred.slice(0, 1), correct].find(({ length }) => length > 0) ?? defaults;
 }

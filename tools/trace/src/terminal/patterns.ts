@@ -25,15 +25,21 @@ export function expandPatterns(
   return paths.flatMap((path) => {
     if (!isPattern(path)) return [path];
     const literal = matchesOf(path);
-    // As in a shell, an alternative without wildcards is a name, so a missing file is an error.
     const matches = (
-      literal.length > 0
+      literal.length > 0 || alternatives(path).length === 1
         ? literal
-        : alternatives(path).flatMap((one) => (isPattern(one) ? matchesOf(one) : one))
+        : alternatives(path).flatMap(matchesOfAlternative)
     ).filter(accepts);
     if (matches.length === 0) throw new InputError('no-file', `no file matches ${path}`);
     return matches.filter((match) => !seen.has(resolve(match)) && seen.add(resolve(match)));
   });
+}
+
+/** One alternative may match nothing, but a file or directory that it spells out must exist. */
+function matchesOfAlternative(pattern: string): readonly string[] {
+  const file = pattern.replace(/[^/]*[*?[].*/s, '') || '.';
+  if (!existsSync(file)) throw new InputError('no-file', 'no such file', { file });
+  return isPattern(pattern) ? matchesOf(pattern) : [pattern];
 }
 
 function matchesOf(pattern: string): readonly string[] {

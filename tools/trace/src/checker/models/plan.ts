@@ -36,7 +36,7 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
   const { operands, notForModels, notForRows, isMultiModelRun } = request;
   if (notForModels !== undefined)
     throw usageError(
-      `${notForModels} does not apply to models: remove it, or name the models and the traces separately`,
+      `${notForModels} does not apply to models: remove it, or pass the models to --models, and name the traces`,
     );
   const only = onlyModel(request, files);
   // `explore` also has the remedies for a stray word after a module.
@@ -154,23 +154,29 @@ const kept = (files: readonly Found[]): readonly string[] =>
 
 /** Only reading a trace shows which module it names, so each job has all the models to choose from. */
 function traceJobs(
-  { ownTraces = [], project }: CheckRequest,
+  { ownTraces = [], project, spec, specCfg, isSplit }: CheckRequest,
   { modules, cfgs, traces, extensions }: Files,
   ofModels: readonly Job[],
 ): readonly Job[] {
-  const checked = ofModels.flatMap((job) =>
-    job.type === 'model' ? { ...job.model, isExcluded: false } : [],
-  );
-  const excluded = cfgs.flatMap(({ file: cfg, module, isExcluded }) =>
-    isExcluded && typeof module === 'string' ? { cfg, module, isExcluded } : [],
-  );
-  const models = [...checked, ...excluded].map((model) => ({
-    ...model,
-    extended: (extensions.get(resolve(model.module)) ?? []).map((file) => relative('.', file)),
-  }));
+  const failing = new Set(cfgs.flatMap(({ file, hasExpectation }) => (hasExpectation ? file : [])));
+  const models = ofModels
+    .flatMap((job) => (job.type === 'model' ? job.model : []))
+    .map(({ cfg, module }) => ({
+      cfg,
+      module,
+      mustFail: failing.has(cfg),
+      extended: (extensions.get(resolve(module)) ?? []).map((file) => relative('.', file)),
+    }));
   const moduleDirs = distinctPaths(
-    [...checked.map(({ module }) => module), ...kept(modules)].map((file) => dirname(file)),
+    [...models.map(({ module }) => module), ...kept(modules)].map((file) => dirname(file)),
   );
+  // `--spec` alone means its own cfg file, which must not replace the one that was named.
+  const ofSpec = models.filter(
+    ({ extended }) => spec !== undefined && extended.includes(relative('.', spec)),
+  );
+  const isUnnamed = ofSpec.every(({ cfg }) => resolve(cfg) !== resolve(defaultCfg(spec ?? '')));
+  if (isSplit === true && specCfg === undefined && ofSpec.length > 0 && isUnnamed)
+    throw usageError(`${defaultCfg(spec ?? '')} is not among the models: add --cfg, or remove --spec`);
   return [kept(traces), ownTraces]
     .map((paths) => ({
       type: 'traces' as const,

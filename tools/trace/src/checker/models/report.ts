@@ -15,6 +15,7 @@ import { publishResult } from '../reports/publish.js';
 import { repeatedNote, repeatedRuns } from '../validate/broken-rules.js';
 import { uncheckedByRun } from '../validate/unchecked-runs.js';
 import type { Fate } from './fates.js';
+import { listFiles } from './find-models.js';
 import { filesOf } from './job.js';
 import type { Plan } from './plan.js';
 import { detailText, type Row } from './row.js';
@@ -57,7 +58,13 @@ export function rowPrinter(jobs: Plan['jobs'], { json, color }: ExploreFlags): (
   const print = json === true ? console.error : console.log;
   const style = colours(color && json !== true);
   const width = jobs
-    .flatMap((job) => (job.type === 'model' && job.name) || filesOf(job))
+    .flatMap(
+      (job) =>
+        (job.type === 'model' && job.name) ||
+        filesOf(job)
+          .flatMap(listFiles)
+          .map(({ file }) => file),
+    )
     .reduce((max, { length }) => Math.max(max, length), 'model'.length);
   const line = (name: string, states: string, time: string, verdict: string): string =>
     wrapToTerminal([name.padEnd(width), states.padStart(11), time.padStart(7), verdict].join('  '));
@@ -121,7 +128,9 @@ function resultText(result: Result, { color, coverage }: ExploreFlags): string {
   for (const row of rows.filter(hasPassed))
     for (const note of row.notes ?? [])
       namesByNote.set(note, [...(namesByNote.get(note) ?? []), row.test.name]);
-  const notes = Array.from(namesByNote, ([note, names]) => `${names.join(', ')}: ${note}`);
+  const notes = Array.from(namesByNote, ([note, names]) =>
+    note.startsWith(`${names.join(', ')}:`) ? note : `${names.join(', ')}: ${note}`,
+  );
   const runs = executionsOf(rows);
   if (runs.length > 1) notes.push(...uncheckedByRun(runs));
   const unexplained = repeatedRuns(runs);

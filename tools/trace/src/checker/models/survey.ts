@@ -53,6 +53,7 @@ export interface FoundCfg extends Found {
   readonly module: string | Problem;
   /** False for another program's file, such as setup.cfg. */
   readonly isValid: boolean;
+  readonly hasExpectation: boolean;
   /** Whether the arguments hold all modules of its directory, and so stand for that directory. */
   readonly isCovered: boolean;
 }
@@ -129,6 +130,7 @@ export async function findFiles(request: CheckRequest): Promise<Files> {
         ...entry,
         module: typeof module === 'string' ? module : problemOf(module),
         isValid: !(attempt(() => parseConfig(textOf(entry.file))) instanceof Error),
+        hasExpectation: 'expect' in attempt(() => readDirectives(entry.file)),
         isCovered: neighbours.every((file) => modulePaths.has(resolve(file))),
       }));
     },

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { randomNumbers } from '@synod/spec';
 import { writeFiles } from '@synod/testing';
@@ -64,6 +64,22 @@ const shared = {
   'many/All.cfg': '\\* synod: module A, B\nCONSTANT Seats <- Max INIT Init NEXT Next INVARIANT Few',
 };
 const bundled = (file) => readFileSync(join(root, 'specs', file), 'utf8');
+const buggy = { 'specs/HallBug.cfg': `\\* synod: expect Few\n${seats(3)} INVARIANT Few` };
+const causalMap = {
+  'split.json': JSON.stringify({
+    map: 1,
+    spec: 'Hall',
+    order: 'causal',
+    every: { process: '$.process', seq: '$.seq', clock: '$.clock' },
+    lines: [{ when: { '$.action': 'Book' }, action: 'Book' }, { ignore: true }],
+  }),
+};
+const copied = {
+  'copy/Consensus.tla': bundled('Consensus.tla'),
+  'copy/MC.tla': wrapper('MC', 'EXTENDS Consensus'),
+  'copy/MC.cfg': 'CONSTANT Value = {"a"} INIT Init NEXT Next CHECK_DEADLOCK FALSE',
+  'copy/run.ndjson': lines({ trace: 1, spec: 'Consensus', constants: { Value: ['a'] } }, { action: 'Next' }),
+};
 const paxos = lines(
   { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: ['a'] } },
   { action: 'Promise', params: ['a', 1] },
@@ -73,7 +89,23 @@ it.each([
   ['check specs/HallOne.cfg traces', 1, 'with specs/HallOne.cfg'],
   ['check specs/HallTwo.cfg traces', 0, 'with specs/HallTwo.cfg'],
   ['check specs traces', 0, 'with specs/Hall.cfg'],
-  ['check specs traces --exclude Hall.cfg', 0, 'with specs/Hall.cfg'],
+  ['check specs traces --exclude Hall.cfg --exclude HallTwo.cfg', 1, 'with specs/HallOne.cfg'],
+  ['check specs/HallBug.cfg traces', 1, 'with specs/Hall.cfg', { ...buggy, 'specs/Hall.cfg': seats(1) }],
+  ['check specs/HallBug.cfg specs/HallTwo.cfg traces', 0, 'with specs/HallTwo.cfg', buggy],
+  [
+    'check specs/HallTwo.cfg traces/run.ndjson',
+    1,
+    'with traces/Hall.cfg',
+    { 'traces/Hall.tla': hall, 'traces/Hall.cfg': seats(1) },
+  ],
+  ['check specs wrapped', 1, 'with wrapped/MCHall.cfg', { 'wrapped/run.ndjson': twoBookings() }],
+  ['check specs/HallOne.cfg traces --spec specs/Hall.tla', 2, 'Hall.cfg is not among the models'],
+  ['check specs traces --spec specs/Hall.tla', 0, '4 passed'],
+  ['check traces --models specs/Hall.tla --cfg specs/HallTwo.cfg', 2, '--cfg requires --spec'],
+  ['check specs {traces,missing}/*.ndjson', 2, 'missing/: no such file'],
+  ['check specs/HallOne.cfg split --map split.json --deny suspicious', 2, 'pass --together', causalMap],
+  ['check copy/MC.cfg copy/run.ndjson --deny left-out', 2, 'not checked: copy/MC.cfg', copied],
+  ['check copy/run.ndjson --deny left-out', 0, 'in TypeScript', copied],
   [
     'check specs/HallOne.cfg specs/HallTwo.cfg traces',
     2,
@@ -146,6 +178,12 @@ describe.each([
   });
 });
 
+it('takes a link to a module for that module', () => {
+  const cwd = writeFiles(files);
+  for (const name of ['Hall.tla', 'Hall.cfg']) symlinkSync(`../specs/${name}`, join(cwd, 'traces', name));
+  expect(spawnSynod(['check', 'specs', 'traces/run.ndjson'], { cwd }).status).toBe(0);
+});
+
 it('divides models and runs among the shards', () => {
   const extra = { 'split/b/east.ndjson': booking('east') };
   const parts = [1, 2].map((index) =>
@@ -208,9 +246,11 @@ it('rests the verdict on a trace only on files that its report names', async () 
     const { verdict, cfg, against, reason, models } = await judge();
     const context = JSON.stringify({ given, trace, files: Object.keys(texts) });
     seen.add(verdict);
-    expect(cfg ?? reason, context).toMatch(/\.cfg$|may be/);
+    expect(cfg ?? reason, context).toMatch(/\.cfg$|may be|Hall\.cfg/);
     if (cfg === undefined) continue;
-    expect(models, context).toContain(cfg);
+    const isOwnDefault = cfg === against.replace('.tla, compiled', '.cfg') && cfg.endsWith('/Hall.cfg');
+    const hasModelBeside = models.some((model) => dirname(model) === dirname(cfg));
+    expect(models.includes(cfg) || (isOwnDefault && !hasModelBeside), context).toBe(true);
     expect(verdict, context).toBe(readFileSync(cfg, 'utf8') === seats(2) ? 'conforms' : 'diverges');
     for (const file of Object.keys(texts).map((name) => join(dir, name))) {
       const isUsed = file === cfg || dirname(file) === dirname(against);
