@@ -18,6 +18,7 @@ function generate(seed: number): string {
   const term = (): string => pick('x', 'f[p]', 'f[1]', 'p', 'Cardinality(msgs)');
   const comparison = (left = term()): string =>
     `«${left} ${pick('<', '<=', '=', '#', '#', '>=')} ${pick('0', '1', '2', '4', term())}»`;
+  const flag = (index = term()): string => `${pick('Small', 'Even')}[${index}]`;
   const guard = (): string =>
     pick<() => string>(
       comparison,
@@ -28,6 +29,8 @@ function generate(seed: number): string {
       () => `(LET c == ${comparison()} IN ~c)`,
       () => `«Shared(${term()})»`,
       () => `«ENABLED Reset»`,
+      () => raw`(\E i \in 1..Pick(«${flag()}», 1, 0) : TRUE)`,
+      () => raw`(\E i \in DOMAIN SelectSeq(<<${term()}>>, LAMBDA n : «${flag('n')}») : TRUE)`,
     )();
   const update = (): string =>
     pick<() => string>(
@@ -42,11 +45,14 @@ function generate(seed: number): string {
       ? raw`${guard()} /\ ((${update()}) \/ (${guard()} /\ ${update()}))`
       : raw`${guard()} /\ ${update()}`;
   return raw`---- MODULE M ----
-EXTENDS Integers, FiniteSets
+EXTENDS Integers, FiniteSets, Sequences
 VARIABLES x, f, msgs
 Init == x \in 0..${pick(0, 2)} /\ f \in [1..2 -> 0..${pick(0, 2, 2)}] /\ msgs = {}
 Bound == x <= 2 /\ f[1] + f[2] <= 6
 Max(a, b) == IF «a > b» THEN a ELSE b
+Small == [n \in 0..99 |-> n < 7]
+Even == [n \in 0..99 |-> n % 2 = 0]
+Pick(b, yes, no) == IF b THEN yes ELSE no
 Shared(n) == «n # ${pick(1, 2, 7)}»
 Reset == «x = ${pick(1, 2, 7)}» /\ x' = Max(0, x - 2) /\ UNCHANGED <<f, msgs>>
 Send(p) == «Shared(x)» /\ «Shared(f[p])» /\ msgs' = msgs \cup {[t |-> "b", v |-> p], [t |-> "a", p |-> x]} /\ UNCHANGED <<x, f>>

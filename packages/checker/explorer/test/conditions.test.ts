@@ -94,6 +94,56 @@ it.each([
   expect(result).toMatchObject({ verdict: 'holds', conditions: { undecided: 0 } });
 });
 
+it.each([
+  ['an argument', raw`When(b) == b /\ x' = x Next == When(x.ok)`, 'x.ok'],
+  ['a bound name as an argument', raw`When(b) == b /\ x' = x Next == \E c \in {x.ok} : When(c)`, 'c'],
+  [
+    'an argument that is passed on and tested in a LET',
+    raw`When(b) == LET c == b IN c /\ x' = x Pass(d) == When(d) Next == Pass(x.ok)`,
+    'x.ok',
+  ],
+  [
+    'an argument only in the call whose value is tested',
+    raw`Id(v) == LET w == v IN w Next == Id(x.ok) /\ x' = Id(x)`,
+    'Id(x.ok)',
+    'x.ok',
+  ],
+  [
+    'an argument of a recursive call',
+    raw`RECURSIVE F(_, _) F(n, b) == IF n > 0 THEN F(n - 1, x.ok) ELSE b Next == F(1, FALSE) /\ x' = x`,
+    'F(n - 1, x.ok)',
+    'x.ok',
+    'F(1, FALSE)',
+  ],
+  ['the body of a LAMBDA', raw`Next == \E i \in DOMAIN SelectSeq(<<x>>, LAMBDA e : e.ok) : x' = x`, 'e.ok'],
+  ['a LAMBDA that an operator tests', raw`All(P(_)) == P(x) /\ x' = x Next == All(LAMBDA e : e.ok)`, 'e.ok'],
+  [
+    'a LAMBDA that a standard module tests',
+    raw`S == INSTANCE FiniteSetsExt Next == \E i \in 1..S!Quantify({x}, LAMBDA e : e.ok) : x' = x`,
+    'e.ok',
+  ],
+  [
+    'a parameter whose argument is implicit',
+    raw`Id(b) == b Next == \E i \in DOMAIN SelectSeq(<<x.ok>>, Id) : x' = x`,
+    'b',
+  ],
+])('judges %s', async (_, body, ...texts) => {
+  const within = (set: string) => check(`Init == x \\in [ok : ${set}]\n${body}`);
+  expect(listed(await within('{TRUE}'))).toEqual(texts.map((text) => `${text}: true`));
+  expect((await within('BOOLEAN')).conditions).toMatchObject({ untested: [], undecided: 0 });
+});
+
+it('judges a parameter that is also assigned where it is tested', async () => {
+  const within = (set: string) => check(raw`Init == x \in ${set} Keep(v) == v /\ v' = v Next == Keep(x)`);
+  expect(listed(await within('{TRUE}'))).toEqual(['v: true']);
+  expect(listed(await within('BOOLEAN'))).toEqual([]);
+});
+
+it('does not count an argument that is an action, or is not tested', async () => {
+  const body = raw`Do(A, n) == A /\ n < 3 Pass(B) == Do(B, x) Next == Pass(x' = x + 1)`;
+  expect((await check(body)).conditions).toEqual({ total: 1, untested: [], undecided: 0 });
+});
+
 it('gives the place, and lets deny refuse it', async () => {
   const result = await check(loose);
   expect(result.conditions).toMatchObject({
@@ -111,7 +161,8 @@ it('gives the place, and lets deny refuse it', async () => {
 
 it('judges the replacement of an action, and not the original', async () => {
   const body = raw`Step == x = 8 /\ x' = 0 Other == x # 5 /\ ${up} Next == Step`;
-  expect(listed(await check(body, {}, 'CONSTANT Step <- Other'))).toEqual(['x # 5: true']);
+  const { conditions } = await check(body, {}, 'CONSTANT Step <- Other');
+  expect(conditions?.untested).toMatchObject([{ text: 'x # 5', definition: 'Other', values: [true] }]);
 });
 
 it('counts a step that a constraint excludes', async () => {
