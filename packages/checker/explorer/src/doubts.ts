@@ -168,10 +168,22 @@ function untestedConditions(job: Job, { judgements }: PhaseResults): readonly Do
   if (judgements === undefined) return [];
   const restrictions = searchRestrictions(job);
   const scope = restrictions === undefined ? '' : ` under ${restrictions}`;
-  return conditionsResult(job, judgements).untested.map(({ text, place, definition, values }) => ({
-    kind: 'comparison',
-    name: `the condition at ${place.line}:${place.column} in ${definition}`,
-    waiver: 'untested-condition',
-    reason: `\`${text}\` (${place.file}, line ${place.line}) decides nothing${scope}: the same states and steps result if it is always ${values.join(' or always ')}; either the model is too small to test it, or it is redundant`,
-  }));
+  const names: string[] = [];
+  return conditionsResult(job, judgements).untested.map(({ text, place, definition, values }) => {
+    const name = `the condition at ${place.line}:${place.column} in ${definition}`;
+    // The checklist merges checks of the same name, and several conditions can start at one place.
+    names.push(name);
+    const count = names.filter((other) => other === name).length;
+    // A translation does not say which of its conditions come from a macro.
+    const source = [...job.source.modules.values()].find(({ file }) => file === place.file);
+    const caveat = /--(?:fair\s+)?algorithm\b.*\bmacro\s+\w+\s*\(/s.test(source?.text ?? '')
+      ? '. If it comes from a macro, this holds for this expansion only, and another call may need it'
+      : '';
+    return {
+      kind: 'comparison',
+      name: count === 1 ? name : `${name} (${count})`,
+      waiver: 'untested-condition',
+      reason: `\`${text}\` (${place.file}, line ${place.line}) decides nothing${scope}: the same states and steps result if it is always ${values.join(' or always ')}; either the model is too small to test it, or it is redundant${caveat}`,
+    };
+  });
 }

@@ -144,6 +144,30 @@ it('does not count an argument that is an action, or is not tested', async () =>
   expect((await check(body)).conditions).toEqual({ total: 1, untested: [], undecided: 0 });
 });
 
+it('lists each of several conditions that start at one place', async () => {
+  const { warnings } = await check(raw`Next == (x > 7) = FALSE /\ x # 5 /\ ${up}`);
+  expect(warnings.join().match(/the condition at .*?(?=: )/g)).toEqual([
+    'the condition at 5:9 in Next',
+    'the condition at 5:9 in Next (2)',
+    'the condition at 5:28 in Next',
+  ]);
+});
+
+it.each([
+  ['macro Skip(n) { await n # 5 } { Skip(x) }', true],
+  ['{ await x # 5 }', false],
+])('says whether the condition in %s may be one expansion of a macro', async (algorithm, isSaid) => {
+  const body = raw`(* --algorithm M { variable x = 0; ${algorithm} } *)
+\* BEGIN TRANSLATION
+VARIABLE x
+Init == x = 0
+Next == x # 5 /\ x' = x
+\* END TRANSLATION`;
+  const spec = writeModel('M', { M: moduleText('M', body) }, 'INIT Init NEXT Next');
+  const { warnings } = await checkModel(spec, { conditions: true });
+  expect(warnings.find((line) => line.includes('`x # 5`'))?.includes('this expansion only')).toBe(isSaid);
+});
+
 it('gives the place, and lets deny refuse it', async () => {
   const result = await check(loose);
   expect(result.conditions).toMatchObject({
