@@ -162,3 +162,36 @@ Next == \E g \in Guest : Invite(g) \/ Enter(g)
 THEOREM invited = {} /\ inside = {} /\ [][Next]_<<invited, inside>> => [](inside \subseteq invited)`;
   expect(await proveFiles(moduleFile('Gate', body))).toMatchObject({ verdict: 'proved', unchecked });
 });
+
+it.each([
+  ['Guest == {"a", "b"}', raw`g \notin Guest`, true],
+  ['Guest == {"a", "b"}', raw`g \in Guest`, false],
+  ['Guest == {"a", "b"}', 'g = "c"', false],
+  [raw`Guest == 1..3 Stranger(g) == g \notin Guest`, 'Stranger(g)', true],
+  [raw`CONSTANT Guest Honest == Guest Faulty == Guest \ Honest`, raw`g \in Faulty`, false],
+  ['CONSTANT Guest Honest == Guest', raw`g \notin Honest`, false],
+  ['CONSTANTS Guest, Vip Extra == {}', raw`g \in Vip \cup Extra /\ g \notin Vip`, false],
+  ['N == 1 Leader == 1 Guest == 1..N', 'g # Leader', false],
+  ['N == 1 Leader == 1 Guest == 1..N', raw`\E n \in 1..N : n # Leader`, false],
+  ['CONSTANT N F == 0 Guest == 1..N', raw`\E n \in 1..N : n > N - F`, false],
+  ['CONSTANT N F == 0 Guest == 1..N', raw`\E n \in 1..N : n > N - F /\ n \notin 1..N`, true],
+  ['CONSTANTS Guest, N', raw`LET F == 0 IN \E n \in 1..N : n > N - F`, false],
+  ['CONSTANTS Guest, N Quota(g) == 0', raw`\E n \in 1..N : n <= Quota(g)`, false],
+  ['CONSTANTS Guest, N Mode == "a"', raw`\E n \in 1..N : n <= IF Mode = "b" THEN N ELSE 0`, false],
+  ['CONSTANTS Guest, N I == INSTANCE Spare WITH F <- 0', raw`\E n \in 1..N : I!IsSpare(n)`, false],
+])('tells a switch from a contradiction: with %s, the guard %s', async (definitions, guard, isListed) => {
+  const body = raw`${definitions}
+VARIABLES invited, inside
+Invite(g) == invited' = invited \cup {g} /\ UNCHANGED inside
+Enter(g) == (${guard}) /\ g \in invited /\ inside' = inside \cup {g} /\ UNCHANGED invited
+Next == \E g \in Guest : Invite(g) \/ Enter(g)
+THEOREM invited = {} /\ inside = {} /\ [][Next]_<<invited, inside>> => [](inside \subseteq invited)`;
+  const files = {
+    ...moduleFile('Gate', body),
+    ...moduleFile('Spare', 'CONSTANTS N, F IsSpare(n) == n > N - F'),
+  };
+  expect(await proveFiles(files)).toMatchObject({
+    verdict: 'proved',
+    unchecked: isListed ? [{ waiver: 'impossible-action' }] : [],
+  });
+});

@@ -280,7 +280,7 @@ export const waivers = {
   'skipped-evaluation': 'a part of it was skipped, which may hide an evaluation error',
   /** `validate`, `prove`, `assertEquivalent`: The specification takes no step in any of the traces, or can take none. */
   'no-steps': 'the specification takes no step',
-  /** `prove`: The guard of an action contradicts the types of the variables, so the proof says nothing about that action. */
+  /** `prove`: The guard of an action contradicts itself or the types of the variables, so the proof says nothing about that action. */
   'impossible-action': 'no state satisfies its guard',
   /** `history`: No read could have observed a write, because every write failed or no object is read after it is written. */
   'unobserved-writes': 'no read could have observed a write',

@@ -113,9 +113,12 @@ async function listImpossible(
     const uses = probes.filter(({ condition }) => condition.formula === formula);
     const isInside = (waiver: Waiver): boolean =>
       uses.every(({ ancestors }) => ancestors.some((outer) => listed.get(outer) === waiver));
-    const cause = isInside(vacuous) ? undefined : await causeOf(inquiry, subject, uses);
+    const opaque = inquiry.opaqueActions.filter(({ condition }) => condition.formula === formula);
+    const cause = isInside(vacuous)
+      ? undefined
+      : await causeOf(inquiry, uses, subject === 'action' ? opaque : []);
     if (cause === undefined) continue;
-    const { bounds, condition, ancestors } = uses[0] as Probe;
+    const { bounds, condition, ancestors } = (cause === 'form' ? opaque : uses)[0] as Probe;
     const culprit = await culpritIn(
       inquiry,
       [...(cause === 'form' ? [] : inquiry[cause]), bounds],
@@ -160,17 +163,15 @@ function hasUnknownString(
 /** What makes all these uses impossible. Undefined if nothing is known to, or if the constants switch them off. */
 async function causeOf(
   { refutes, types, invariant, assumptions }: Inquiry,
-  subject: keyof typeof subjects,
   uses: readonly Probe[],
+  opaque: readonly Probe[],
 ): Promise<keyof typeof causes | undefined> {
   const term = anyOf(uses.map((use) => use.term));
   if (!(await refutes(uses.some((use) => use.mayBeExcluded) ? types : invariant, term))) return undefined;
-  const constantTerm = anyOf(uses.map((use) => use.constantTerm));
-  if (await refutes(assumptions, constantTerm)) {
-    // A switch is an ASSUME or a literal. A guard that contradicts itself is neither.
-    const isContradiction =
-      subject === 'action' && constantTerm !== false && (await refutes([], constantTerm));
-    return isContradiction ? 'form' : undefined;
+  if (await refutes(assumptions, anyOf(uses.map((use) => use.constantTerm)))) {
+    // A switch is an ASSUME, a definition or a literal. A guard that contradicts itself needs none of them.
+    const guard = anyOf(opaque.map((use) => use.constantTerm));
+    return guard !== false && (await refutes([], guard)) ? 'form' : undefined;
   }
   return (await refutes(types, term)) ? 'types' : 'invariant';
 }

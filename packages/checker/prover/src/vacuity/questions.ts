@@ -2,7 +2,10 @@
 
 import type { Formula } from '@synod/compiler';
 import { builtin } from '@synod/compiler/internal';
-import { type State, scopeOf } from '../encode/evaluate.js';
+import { Evaluator, type Scope, type State, scopeOf } from '../encode/evaluate.js';
+import { shapesOf } from '../encode/shape.js';
+import { symbolic } from '../encode/symbolic.js';
+import { mapFields, type Shape, type Value } from '../encode/value.js';
 import { actionOf } from '../proof/action-lemmas.js';
 import type { System } from '../proof/claim.js';
 import { type Conjunct, distinctConjuncts, isBuiltin, isConstantLevel } from '../proof/conjuncts.js';
@@ -26,6 +29,8 @@ export interface Questions {
   /** Some step changes an initial state. */
   readonly firstStep: Term;
   readonly actions: readonly Probe[];
+  /** The same, if every constant and constant definition could have any value. */
+  readonly opaqueActions: readonly Probe[];
   /** One list for each property. */
   readonly premises: readonly (readonly Probe[])[];
 }
@@ -69,7 +74,43 @@ export function questionsOf(
     firstStep: ifTranslatable(() => firstStep(background, system.next, init.paths)) ?? true,
     actions: actionProbes(evaluator, system.next, scopeOf(now)),
     premises: properties.map((property) => premiseProbes(evaluator, property, scopeOf(now, next))),
+    opaqueActions: actionProbes(opaqueEvaluator(background), system.next, scopeOf(now)),
   };
+}
+
+/** Keeps only the type of each named constant value, because `F == 0` is a switch just as `ASSUME F = 0` is. */
+function opaqueEvaluator({ evaluator, constants }: Background): Evaluator {
+  const { encoding, theory } = evaluator;
+  const nameOf = (formula: Formula): string | undefined => {
+    // A literal that WITH substitutes is inlined, under the name that it replaces.
+    if (formula.op === 'constant') return /^[a-z_]\w*$/i.exec(formula.span.text)?.[0];
+    if (formula.op !== 'call' || !isConstantLevel(theory, formula)) return undefined;
+    const isPredicate = formula.arguments.length > 0 && theory.analysis.isBoolean(formula);
+    return isPredicate ? undefined : `#${formula.definition.id}`;
+  };
+  const unknown = (): never => encoding.unsupported('an unknown value');
+  // A shape can give a value away: it knows strings, domains, and whether a set is empty.
+  const typeOf = (shape: Shape): Shape => {
+    if (shape.kind === 'scalar') return { kind: 'scalar', sort: shape.sort };
+    if (shape.kind === 'record') return { ...shape, fields: mapFields(shape.fields, typeOf) };
+    if (shape.kind !== 'set' || shape.elements.length === 0) return unknown();
+    return { kind: 'set', elements: shape.elements.map(typeOf) };
+  };
+  class Opaque extends Evaluator {
+    override expand(formula: Formula, scope: Scope): ReturnType<Evaluator['expand']> {
+      return nameOf(formula) === undefined ? super.expand(formula, scope) : undefined;
+    }
+    override value(formula: Formula, scope: Scope): Value {
+      const name = nameOf(formula);
+      if (name === undefined) return super.value(formula, scope);
+      // One symbol cannot stand for calls with different arguments or bound names.
+      if (formula.op === 'call' && (formula.definition.inner || formula.arguments.length > 0))
+        return unknown();
+      const shapes = shapesOf(encoding, evaluator.value(formula, scope));
+      return symbolic(encoding, shapes.map(typeOf), `opaque ${name}`);
+    }
+  }
+  return new Opaque(encoding, theory, (position) => constants[position] as Value);
 }
 
 function isMembership(background: Background, formula: Formula): boolean {
