@@ -23,7 +23,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --unfair                  for each liveness property: show a cycle that would violate it, and the fairness condition that excludes the cycle [alone]
 --continue                after a violation, search again without that check; reports each violated invariant and property, and a deadlock
 --coverage                print the number of steps that each action took
---conditions              list the conditions of the actions that this model is too small to test, or that are redundant
+--conditions              list the conditions of the actions that this model is too small to test, or that are redundant [common]
 --until <formula>         instead of checking, find the shortest path to a state in which this definition or expression is TRUE; exit with 0 if there is one, 1 if not [alone]
 --limit <n>               stop after this many distinct states
 --memory <percent>        percentage of the machine's memory that the states may fill (default: 50)
