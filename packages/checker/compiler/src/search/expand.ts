@@ -66,7 +66,8 @@ export function createExpander(
     if (batchEnd === entries.length && flush() !== undefined) throw stopGenerating;
     const row = batchEnd + batchEntry.row;
     // A stuttering step leads to a state that has been seen.
-    if (!copySuccessor(row + stateAt, parentStates, parentOffset) && parent >= 0 && !viewMayReadLevel) return;
+    const isStuttering = !copySuccessor(row + stateAt, parentStates, parentOffset) && parent >= 0;
+    if (isStuttering && !viewMayReadLevel && sink.stutter?.() !== true) return;
     writeKey?.(entries, row + stateAt, entries, row);
     entries[batchEnd + batchEntry.hash] = hashKey(entries, row);
     entries[batchEnd + batchEntry.parent] = parent;

@@ -26,6 +26,8 @@ export interface StateSink {
   add(entries: Int32Array, at: number): number;
   /** Records that a constraint excludes a successor of the state with index `parent`. */
   exclude(parent: number): void;
+  /** Called for each stuttering step. @returns whether to treat it like any other step, instead of dropping it */
+  stutter?(): boolean;
 }
 
 /** The fields of a `SearchFailure`, except `reason`, for the state at offset `at` of a batch. */

@@ -1,7 +1,7 @@
 import { randomNumbers } from '@synod/spec';
 import type { Engine } from '../engine.js';
 import { collectWarnings } from '../values/context.js';
-import { seededGenerator } from '../values/random.js';
+import { drawCount, seededGenerator } from '../values/random.js';
 import { Renewal } from '../walks/renewal.js';
 import { Stepper } from '../walks/stepper.js';
 import { Strategy } from '../walks/strategy.js';
@@ -99,6 +99,8 @@ class RandomWalks {
   #steps = 0;
   /** The length at which the current walk ends. */
   #end = 0;
+  /** How often the last state of the walk has stuttered by chance. */
+  #retries = 0;
   #stepper: Stepper;
   #renewal: Renewal | undefined;
   #initial: readonly Int32Array[] | undefined;
@@ -133,11 +135,22 @@ class RandomWalks {
     if (last === undefined) return this.#beginWalk(this.#initial);
     if (this.#isTimeUp()) return this.#endWalk({ isLast: true }) ?? { type: 'walked' };
     if (this.#walk.length >= this.#end) return this.#endWalk();
-    const failure = this.#strategy ? this.#strategy.step(this.#stepper, last) : this.#stepper.step(last);
+    return this.#extend(last);
+  }
+
+  #extend(last: Int32Array): Ending | undefined {
+    const stepper = this.#stepper;
+    const { stutters } = stepper;
+    const draws = drawCount;
+    const failure = this.#strategy ? this.#strategy.step(stepper, last) : stepper.step(last);
     if (failure !== undefined) return this.#outcome(failure);
-    if (this.#stepper.chosen === undefined) return this.#endWalk();
+    if (stepper.chosen === undefined) {
+      // The next draw in the same state can differ. TLC, which counts stuttering steps, gives up no later.
+      const isChance = stepper.stutters > stutters && drawCount > draws;
+      return isChance && ++this.#retries < this.#limits.depth ? undefined : this.#endWalk();
+    }
     this.#steps++;
-    this.#append(this.#stepper.chosen);
+    this.#append(stepper.chosen);
     return undefined;
   }
 
@@ -171,6 +184,7 @@ class RandomWalks {
   }
 
   #append(state: Int32Array): void {
+    this.#retries = 0;
     this.#stats.states++;
     this.#stats.depth = Math.max(this.#stats.depth, this.#walk.push(state));
     // No walk could continue from the last level.

@@ -23,6 +23,8 @@ export class Stepper {
   readonly initial: Int32Array[] = [];
   /** After `step`: a random one of the successors that the constraints allow, other than the state itself. */
   chosen: Int32Array | undefined;
+  /** The stuttering steps that were generated so far. */
+  stutters = 0;
   readonly #expander: Expander;
   #from: Int32Array | undefined;
   #only: readonly Successor[] | undefined;
@@ -65,6 +67,10 @@ export class Stepper {
       limit: Number.POSITIVE_INFINITY,
       reserve: () => undefined,
       exclude: () => undefined,
+      stutter: () => {
+        this.stutters++;
+        return false;
+      },
     });
     this.#heap = heapOf(engine);
     this.#generated = previous?.generated ?? 0;
