@@ -66,7 +66,7 @@ export { link } from './resolve/link.js';
 export { runTimeSliced } from './search/deadline.js';
 export { checkAssumptions } from './search/failure.js';
 export { heapLimit, machineMemory } from './search/memory.js';
-export { takeWalks } from './search/simulate.js';
+export { type TlcValues, takeWalks } from './search/simulate.js';
 export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
@@ -86,6 +86,6 @@ export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/red
 export { notSwitchedOff } from './vacuity/switched-off.js';
 export { withContext } from './values/context.js';
 export type { ConcreteValue } from './values/types.js';
-export { isPure } from './walks/purity.js';
+export { findImpurity } from './walks/purity.js';
 export { type Finding, replay, toFinding } from './walks/replay.js';
 export { wideRandom } from './walks/wide-random.js';

@@ -75,7 +75,7 @@ export async function runPhases(job: Job, onProgress?: Parameters<Phases>[1]): P
     job.options.conditions === true ||
     hasTemporalProperties(job.model) ||
     (job.config.postconditions ?? []).length > 0;
-  const hasNoFinding = ['complete', 'limit', 'memory', 'cancelled'].includes(search.ending.type);
+  const hasNoFinding = ['complete', 'walked', 'limit', 'memory', 'cancelled'].includes(search.ending.type);
   if (violationIn(search) !== undefined || (hasLaterPhase && hasNoFinding)) await onProgress?.(search, false);
   const alwaysPossible = checkGoal?.(search.ending);
   const liveness = search.liveness ?? (await checkLiveness(job, search));

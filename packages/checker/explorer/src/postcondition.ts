@@ -1,9 +1,10 @@
 import { type Conjunct, type Evaluator, evaluator, type FinishedRun } from '@synod/compiler';
-import { type Ending, type EngineExploration, withTimeLimit } from '@synod/compiler/explore';
+import { type Ending, withTimeLimit } from '@synod/compiler/explore';
 import { EvaluationError, formatError, InputError, type TlaValue } from '@synod/tla';
 import { type Behaviour, counterexampleValue } from './counterexample-value.js';
 import type { Job } from './job.js';
 import type { LivenessViolation } from './liveness/check.js';
+import type { Search } from './search.js';
 
 /** The result of one POSTCONDITION. */
 export interface PostconditionResult {
@@ -16,19 +17,19 @@ export interface PostconditionResult {
 }
 
 /**
- * Evaluates the postconditions in order until one is false, as TLC does: after a complete search, and after a violation,
- * whose counterexample they can then print or save. Their values decide nothing in that case, because the run stopped early.
+ * Evaluates the postconditions in order until one is false, as TLC does: after a complete search or a simulation, and after a
+ * violation, whose counterexample they can then print or save. Their values decide nothing in that case, because the run stopped early.
  */
 export function checkPostconditions(
   job: Job,
-  search: EngineExploration,
+  search: Search,
   outcome: Ending | LivenessViolation,
   durationMs: number,
 ): readonly PostconditionResult[] {
   const { postconditions: names = [] } = job.config;
   const behaviour = behaviourOf(outcome);
   if (behaviour === undefined) return names.map((name) => inconclusive(name, 'not all states were explored'));
-  const { distinct, generated, uncounted, depth, registers } = search;
+  const { distinct, generated, uncounted, depth, registers, tlc } = search;
   let value: TlaValue | undefined;
   const run = {
     counterexample: () => (value ??= counterexampleValue(job, behaviour)),
@@ -39,11 +40,15 @@ export function checkPostconditions(
     isDiameterUnknown: search.hasNonMinimalLevels === true && (search.left ?? 0) === 0,
     registers,
     seconds: durationMs / 1000,
+    ...(tlc && {
+      registers: tlc.registers,
+      tlcGet: (name: string) => (name === 'level' ? 0 : tlc.tlcGet?.(name)),
+    }),
   };
   const results: PostconditionResult[] = [];
   withTimeLimit({ deadline: job.deadline })(() => evaluateAll(job, names, run, results));
   const all = names.map((name, index) => results[index] ?? inconclusive(name, 'timed out'));
-  if (outcome.type === 'complete') return all;
+  if (outcome.type === 'complete' || outcome.type === 'walked') return all;
   return all.map(({ name, verdict, reason = `it is ${verdict === 'holds' ? 'TRUE' : 'FALSE'}` }) =>
     inconclusive(
       name,
@@ -52,9 +57,9 @@ export function checkPostconditions(
   );
 }
 
-/** The counterexample, which is empty after a complete search. Undefined if the run ended for another reason. */
+/** The counterexample, which is empty after a run that found none. Undefined if the run ended for another reason. */
 function behaviourOf(outcome: Ending | LivenessViolation): Behaviour | undefined {
-  if (outcome.type === 'complete') return { type: 'finite', path: [] };
+  if (outcome.type === 'complete' || outcome.type === 'walked') return { type: 'finite', path: [] };
   if (outcome.type === 'liveness') return { type: 'lasso', path: outcome.path, loopStart: outcome.loopStart };
   return 'path' in outcome && outcome.path.length > 0 ? { type: 'finite', path: outcome.path } : undefined;
 }

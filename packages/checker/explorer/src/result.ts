@@ -186,6 +186,7 @@ export interface Stats {
     readonly seed: number;
     /** The actions of which no step was checked. */
     readonly neverTaken: readonly string[];
+    readonly unguided?: Unguided;
   };
   /** For a trace specification: the most records that one behaviour matched, and the length of its logs. */
   readonly records?: { readonly matched: number; readonly total: number };
@@ -195,6 +196,13 @@ export interface Stats {
   readonly stateBytes: number;
   /** The time taken to load, compile and search the model. */
   readonly durationMs: number;
+}
+
+/** The operator because of which a simulation with a `durationMs` has one thread, no guidance and no exhaustive search. */
+export interface Unguided {
+  readonly operator: string;
+  readonly file: string;
+  readonly line: number;
 }
 
 /** A check that the cfg file or an option requests. */

@@ -6,13 +6,20 @@ import {
   type EngineExploreOptions,
   exploreEngine,
   type SimulationOptions,
-  simulateEngine,
 } from '@synod/compiler/explore';
-import { evaluatedFormulas, isRecordSource, machineMemory } from '@synod/compiler/internal';
+import {
+  evaluatedFormulas,
+  findImpurity,
+  isRecordSource,
+  machineMemory,
+  type TlcValues,
+  takeWalks,
+} from '@synod/compiler/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
 import type { LivenessResult } from './liveness/check.js';
+import type { Unguided } from './result.js';
 
 /** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
 export interface Search extends EngineExploration {
@@ -20,6 +27,9 @@ export interface Search extends EngineExploration {
   /** These two are present after a simulation with a duration. */
   readonly steps?: number;
   readonly seed?: number;
+  readonly unguided?: Unguided;
+  /** Present after a simulation. */
+  readonly tlc?: TlcValues;
   /** Present if another program did the search, such as `TLC 2.18`. */
   readonly externalEngine?: string;
   /** Present if the temporal properties were already decided during the search. */
@@ -145,18 +155,25 @@ async function runSimulation(
   if (durationMs !== undefined) {
     const { simulateTimed } = await import('./simulation/timed.js');
     const threads = options.memoize === false ? 1 : Math.min(options.workers ?? job.processors, maxWorkers);
+    const impurity = findImpurity(model, options.until, job.config.postconditions ?? []);
     const { states, ...timed } = await simulateTimed(model, {
       ...settings,
       durationMs,
       threads,
       depthOption,
+      isGuided: impurity === undefined,
     });
-    return { ...timed, distinct: states, bytes: 0 };
+    const unguided = impurity && {
+      operator: impurity.name,
+      file: impurity.span.file,
+      line: impurity.span.line,
+    };
+    return { ...timed, distinct: states, bytes: 0, ...(unguided && { unguided }) };
   }
   const checker = hasTemporalProperties(model)
     ? (await import('./liveness/check.js')).walkChecker(model, depthOption)
     : undefined;
-  const { states, ...simulation } = await simulateEngine(model.engine, {
+  const { states, ...simulation } = await takeWalks(model.engine, {
     ...settings,
     onWalks: checker?.onWalks,
   });
@@ -164,21 +181,11 @@ async function runSimulation(
 }
 
 /** @throws InputError `options` if the cfg file lists a check that this simulation cannot perform */
-function requireSimulatable({
-  model,
-  config: { postconditions = [] },
-  options,
-  host: { optionName },
-}: Job): void {
-  const cannotCheck = `${optionName('simulate')} cannot check`;
-  if (postconditions.length > 0)
-    rejectOptions(
-      `${cannotCheck} POSTCONDITION ${postconditions.join(', ')}, which requires an exhaustive search: remove one of the two`,
-    );
+function requireSimulatable({ model, options, host: { optionName } }: Job): void {
   const actionProperty = model.engine.properties.find(({ step }) => step !== undefined);
   if (options.simulate?.depth === 1 && actionProperty !== undefined)
     rejectOptions(
-      `${cannotCheck} property ${actionProperty.name} with ${optionName('simulate.depth')} 1, because a walk of that depth takes no step`,
+      `${optionName('simulate')} cannot check property ${actionProperty.name} with ${optionName('simulate.depth')} 1, because a walk of that depth takes no step`,
     );
 }
 

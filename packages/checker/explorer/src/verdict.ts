@@ -203,8 +203,11 @@ function violationOf(job: Job, results: PhaseResults): Violation | undefined {
         ? { kind: 'dead-end', name: alwaysPossible.name }
         : undefined;
     }
+    case 'walked': {
+      const postcondition = violatedPostcondition(results);
+      return postcondition && { kind: 'postcondition', name: postcondition.name };
+    }
     case 'reached':
-    case 'walked':
     case 'limit':
     case 'memory':
     case 'cancelled':
@@ -243,7 +246,7 @@ async function detailsOf(
 ): Promise<Details> {
   const { search, alwaysPossible, durationMs } = results;
   const { model } = job;
-  const { steps = 0, seed } = search;
+  const { steps = 0, seed, unguided } = search;
   const coverage = actionCoverage(model.engine, search);
   const neverTaken = coverage.filter((action) => action.steps === 0).map(({ name }) => name);
   return {
@@ -253,7 +256,7 @@ async function detailsOf(
       generated: search.uncounted === undefined ? search.generated : undefined,
       depth: search.depth,
       walks: search.walks,
-      ...(seed !== undefined && { simulation: { steps, seed, neverTaken } }),
+      ...(seed !== undefined && { simulation: { steps, seed, neverTaken, ...(unguided && { unguided }) } }),
       ...(results.logs && { records: results.logs.records }),
       workers: search.threads,
       stateBytes: search.bytes,

@@ -23,4 +23,52 @@ describe.each([undefined, 1e9])('a simulation with the duration %s', (durationMs
   it('ends a walk at a step that can only stutter', async () => {
     expect((await simulate("Next == x' = x", '')).stats.generated).toBeLessThan(10);
   });
+
+  const count = "Next == x' = x + 1\n";
+  const isClean = ({ verdict, reason }: CheckResult): boolean =>
+    verdict === 'holds' || reason === 'simulated';
+
+  it('gives TLCGet the values of a walk', async () => {
+    const text = String.raw`ASSUME TLCGet("level") = 0 /\ TLCGet("stats").traces = 0
+ASSUME LET c == TLCGet("config") IN c.mode = "simulate" /\ c.depth = 30 /\ c.traces = 3
+Next == x' = x + 1 /\ TLCGet("level") = x'
+P == TLCGet("level") = x + 1 /\ TLCGet("duration") >= 0 /\ TLCGet("diameter") = TLCGet("stats").traces
+Q == TLCGet("stats").traces < 3`;
+    expect(isClean(await simulate(text, 'INVARIANT P CONSTRAINT P'))).toBe(true);
+    expect(await simulate(text, 'INVARIANT Q')).toMatchObject({ verdict: 'violated', stats: { walks: 3 } });
+  });
+
+  it('takes stuttering steps if the level can end them', async () => {
+    const waiting = 'Next == x\' = IF TLCGet("level") < 9 THEN x ELSE 1\nP == x = 0';
+    expect((await simulate(waiting, 'INVARIANT P')).counterexample?.steps).toHaveLength(10);
+    expect(isClean(await simulate(waiting, 'INVARIANT P', { simulate: { depth: 9 } }))).toBe(true);
+  });
+
+  it('ends at an exit, even if the next successor takes it back', async () => {
+    const text = 'Next == x\' \\in {1, 2}\nC == TLCSet("exit", x = 1)';
+    expect(await simulate(text, 'CONSTRAINT C', { simulate: { walks: 1e9 } })).toMatchObject({
+      stats: { walks: 1 },
+      warnings: [expect.stringContaining('"exit"')],
+    });
+  });
+
+  it('evaluates a postcondition with the registers and the counts of the walks', async () => {
+    const run = (condition: string): Promise<CheckResult> =>
+      simulate(`${count}C == TLCSet(1, x)\nDone == ${condition}`, 'CONSTRAINT C POSTCONDITION Done');
+    expect(isClean(await run('TLCGet(1) = 29 /\\ TLCGet("stats").traces = 3'))).toBe(true);
+    expect((await run('TLCGet(1) = 30')).violation).toEqual({ kind: 'postcondition', name: 'Done' });
+    expect((await run('TLCGet("distinct") > 0')).reason).toBe('undecided');
+  });
+
+  it.runIf(durationMs).each([
+    ["Next == x' = RandomElement({1, 2})", '', 'RandomElement'],
+    ["Next == x' = 1 - x /\\ PrintT(x) /\\ TLCSet(1, x)", '', 'TLCSet'],
+    ['ASSUME TLCGet("config").mode = "simulate"\nNext == x\' = 1 - x', '', 'TLCGet'],
+    ['Done == TLCGet("stats").traces = 3\nNext == x\' = 1 - x', 'POSTCONDITION Done', 'TLCGet'],
+    ["Next == x' = 1 - x /\\ PrintT(x)", '', undefined],
+  ])('names the operator that turns guidance off: %s', async (text, cfg, operator) => {
+    const { verdict, stats } = await simulate(text, cfg);
+    expect(verdict).toBe('holds');
+    expect(stats.simulation?.unguided).toEqual(operator && { operator, file: expect.any(String), line: 5 });
+  });
 });

@@ -107,6 +107,7 @@ export const tlcOperations: Operations = {
   TLCGetOrDefault: effectful.binary((name, value, span) => readRegister(name, span) ?? value),
   TLCSet: effectfulPredicate.binary((name, value, span) => {
     currentRegisters().set(key(toTla(name, span)), toTla(value, span));
+    if (value === true && isString(name) && textOf(name) === 'exit') evaluationContext.onExit?.();
     return true;
   }),
   CounterExample: effectful.nullary(() => {

@@ -66,6 +66,8 @@ export interface FinishedRun extends Pick<EngineExploration, 'distinct' | 'depth
   readonly seconds: number;
   /** The registers that `TLCSet` wrote during the search. */
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
+  /** After a simulation: the values of `TLCGet`, in place of those of a search. */
+  readonly tlcGet?: ((name: string) => TlaValue | undefined) | undefined;
   /** Computes the value of `TLCExt!CounterExample`. */
   readonly counterexample?: (() => TlaValue) | undefined;
   /** Receives the output of `Print` and `PrintT`. */
@@ -382,7 +384,7 @@ function finishedRunContext(run?: FinishedRun): <Result>(work: () => Result) => 
   const generatedField = generated === undefined ? {} : { generated };
   const diameter = run?.isDiameterUnknown === true ? {} : { diameter: depth };
   const stats = { distinct, ...generatedField, ...diameter, queue: 0, duration: Math.floor(seconds) };
-  const tlcGet = run && tlcGetValues(stats, 0, true);
+  const tlcGet = run && (run.tlcGet ?? tlcGetValues(stats, 0, true));
   const registers = new Map(run?.registers);
   return (work) =>
     withContext({ print: run?.print, tlcGet, registers, counterexample: run?.counterexample }, work);

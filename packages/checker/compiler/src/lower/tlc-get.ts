@@ -67,7 +67,7 @@ export function rejectUnavailableStatistics(lowered: Lowered, { postconditions =
 }
 
 /** The body of a definition without parameters. Undefined if lowering fails; the error is reported where the definition is used. */
-function bodyNamed(name: string, { operators }: Lowered): Formula | undefined {
+export function bodyNamed(name: string, { operators }: Lowered): Formula | undefined {
   const operator = operators.get(name);
   try {
     return operator?.formals.length === 0 ? operator.definition().body : undefined;

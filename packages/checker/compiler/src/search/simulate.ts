@@ -1,6 +1,6 @@
 import { randomNumbers } from '@synod/spec';
 import type { Engine } from '../engine.js';
-import { collectWarnings } from '../values/context.js';
+import { collectWarnings, type EvaluationContext, evaluationContext } from '../values/context.js';
 import { drawCount, seededGenerator } from '../values/random.js';
 import { Renewal } from '../walks/renewal.js';
 import { Stepper } from '../walks/stepper.js';
@@ -9,6 +9,7 @@ import { wideRandom } from '../walks/wide-random.js';
 import { runTimeSliced } from './deadline.js';
 import { checkAssumptions, outcomeOf, type SearchFailure } from './failure.js';
 import { type ExploredGraph, graphOfWalks } from './state-graph.js';
+import { TlcRuntime } from './tlc-runtime.js';
 import type { Ending, EngineExploreOptions } from './types.js';
 
 export interface SimulationOptions
@@ -57,13 +58,17 @@ export interface Simulation {
  * @throws any exception other than an evaluation error, which is reported in `ending`
  */
 export async function simulateEngine(engine: Engine, options: SimulationOptions = {}): Promise<Simulation> {
-  return takeWalks(engine, options);
+  const { tlc: _, ...simulation } = await takeWalks(engine, options);
+  return simulation;
 }
+
+/** What `TLCGet` reads after a simulation. */
+export type TlcValues = Pick<EvaluationContext, 'tlcGet' | 'registers'>;
 
 /** Makes a simulation stop after a time, and mix several kinds of walks. */
 interface Timing {
   readonly durationMs: number;
-  /** Requires a model for which `isPure` holds. */
+  /** Requires a model in which `findImpurity` finds nothing. */
   readonly isGuided: boolean;
 }
 
@@ -72,16 +77,25 @@ export async function takeWalks(
   engine: Engine,
   options: SimulationOptions,
   timing?: Timing,
-): Promise<Simulation> {
+): Promise<Simulation & { readonly tlc: TlcValues }> {
   const random = timing ? wideRandom(options.seed ?? 0, 'operators') : seededGenerator(options.seed);
-  const context = { print: options.onPrint, registers: new Map(), random };
+  const run = new RandomWalks(engine, options, timing);
+  const { tlcGet, registers } = run.runtime.context;
+  const onExit = (): void => {
+    run.exitRequested = true;
+    evaluationContext.warnings?.set('exit', 'TLCSet("exit", TRUE) ended the simulation');
+  };
+  const context = { print: options.onPrint, tlcGet, registers, random, onExit };
   return collectWarnings(context, async (inContext) => {
-    const run = new RandomWalks(engine, options, timing);
     const afterSlice = (): void => {
       if (run.stats.generated > 0) options.onProgress?.(run.stats);
     };
     const ending = await runTimeSliced(options, inContext, () => run.step(), afterSlice);
-    return { ending: ending === 'cancelled' ? { type: ending } : ending, ...run.stats };
+    return {
+      ending: ending === 'cancelled' ? { type: ending } : ending,
+      ...run.stats,
+      tlc: { tlcGet, registers },
+    };
   });
 }
 
@@ -89,6 +103,8 @@ export async function takeWalks(
 const batchStates = 20_000;
 
 class RandomWalks {
+  readonly runtime: TlcRuntime;
+  exitRequested = false;
   readonly #options: SimulationOptions;
   readonly #limits: { readonly walks: number; readonly depth: number };
   readonly #random: () => number;
@@ -114,7 +130,16 @@ class RandomWalks {
     this.#limits = { walks, depth };
     this.#timing = timing;
     this.#random = timing ? wideRandom(seed, 'walks') : randomNumbers(seed);
-    this.#stepper = new Stepper(engine, check, this.#random);
+    this.runtime = new TlcRuntime(engine, {
+      // TLC reports no limit as -1.
+      config: { mode: 'simulate', depth, traces: walks < 2 ** 31 ? walks : -1, seed: String(seed) },
+      counts: () => ({
+        level: this.#walk.length,
+        traces: this.#stats.walks,
+        generated: this.#stepper.generated,
+      }),
+    });
+    this.#stepper = new Stepper(engine, { check, random: this.#random, runtime: this.runtime });
   }
 
   get stats(): Omit<Simulation, 'ending'> {
@@ -133,7 +158,7 @@ class RandomWalks {
     if (this.#renewal?.isDue === true) this.#renew(this.#renewal);
     const last = this.#walk.at(-1);
     if (last === undefined) return this.#beginWalk(this.#initial);
-    if (this.#isTimeUp()) return this.#endWalk({ isLast: true }) ?? { type: 'walked' };
+    if (this.#hasExited || this.#isTimeUp()) return this.#endWalk({ isLast: true }) ?? { type: 'walked' };
     if (this.#walk.length >= this.#end) return this.#endWalk();
     return this.#extend(last);
   }
@@ -154,6 +179,15 @@ class RandomWalks {
     return undefined;
   }
 
+  /** Like the duration, an exit leaves time for one step, so that the run checks something. */
+  get #hasExited(): boolean {
+    return this.exitRequested && this.#stats.states > 1;
+  }
+
+  get #isLastWalk(): boolean {
+    return this.#stats.walks >= this.#limits.walks || this.#hasExited;
+  }
+
   /** The time starts with the first step, so that slow initial states cannot use it up. */
   #isTimeUp(): boolean {
     if (this.#timing === undefined) return false;
@@ -171,7 +205,7 @@ class RandomWalks {
   }
 
   #beginWalk(initial: readonly Int32Array[]): Ending | undefined {
-    if (this.#stats.walks === this.#limits.walks || initial.length === 0) return { type: 'walked' };
+    if (this.#isLastWalk || initial.length === 0) return { type: 'walked' };
     this.#stats.walks++;
     this.#strategy ??= this.#timing && new Strategy(this.#stepper, this.#random, this.#timing.isGuided);
     const { prefix = [], end = this.#limits.depth } = this.#strategy?.nextWalk(this.#stepper) ?? {};
@@ -191,7 +225,7 @@ class RandomWalks {
     if (this.#walk.length < this.#limits.depth) this.#strategy?.guide?.visit(state, this.#walk.length);
   }
 
-  #endWalk({ isLast = this.#stats.walks >= this.#limits.walks } = {}): Ending | undefined {
+  #endWalk({ isLast = this.#isLastWalk } = {}): Ending | undefined {
     const { onWalks } = this.#options;
     const walk = this.#walk;
     this.#walk = [];
@@ -211,7 +245,8 @@ class RandomWalks {
     const engine = renewal.renew(new Set([...this.#walk, ...this.#batch.flat(), ...saved]));
     if (engine === undefined) return;
     this.#strategy?.afterRenewal(renewal.liveBytes);
-    this.#stepper = new Stepper(engine, this.#options.check, this.#random, this.#stepper);
+    const options = { check: this.#options.check, random: this.#random, runtime: this.runtime };
+    this.#stepper = new Stepper(engine, options, this.#stepper);
   }
 
   #outcome(failure: SearchFailure | undefined): Ending | undefined {

@@ -12,13 +12,20 @@ interface SearchCounters {
   readonly seen: { readonly rows: number };
 }
 
+/** What `TLCGet` reports on in a simulation. */
+interface WalkCounters {
+  /** The fields of `TLCGet("config")` that differ from those of a search. */
+  readonly config: TlaRecord;
+  readonly counts: () => { readonly level: number; readonly traces: number; readonly generated: number };
+}
+
 /** A temporal property that reads the queue size, `TLCGet("queue")`. */
 interface QueueProperty {
   readonly name: string;
   readonly check: (states: Int32Array, at: number) => 'holds' | 'violated' | 'undecided';
 }
 
-/** Implements `TLCGet` and `TLCSet` during a search, as TLC does with one worker. */
+/** Implements `TLCGet` and `TLCSet` during a search or a simulation, as TLC does with one worker. */
 export class TlcRuntime {
   /** The context in which the search evaluates everything. */
   readonly context: EvaluationContext & { readonly registers: Map<string, TlaValue> } = {
@@ -31,6 +38,7 @@ export class TlcRuntime {
   /** Whether the specification has read a value that depends on the search depth, such as `TLCGet("level")`. */
   hasReadLevel = false;
   readonly #engine: Engine;
+  readonly #walks: WalkCounters | undefined;
   /** The properties that are checked state by state, because they read the queue size. */
   readonly #queueProperties: readonly QueueProperty[];
   /** The queue properties that cannot be decided from a single state. They are left to the liveness check. */
@@ -39,10 +47,11 @@ export class TlcRuntime {
   /** 0 while evaluating in the state that is being expanded, and 1 in its successors. */
   #levelOffset = 0;
 
-  constructor(engine: Engine) {
+  constructor(engine: Engine, walks?: WalkCounters) {
     this.#engine = engine;
-    this.#queueProperties =
-      engine.hasEffects === true ? withContext(this.context, () => findQueueProperties(engine)) : [];
+    this.#walks = walks;
+    const hasQueue = engine.hasEffects === true && walks === undefined;
+    this.#queueProperties = hasQueue ? withContext(this.context, () => findQueueProperties(engine)) : [];
   }
 
   /** Whether `TLCSet("exit", TRUE)` was evaluated. The search then stops after the current state. */
@@ -100,21 +109,36 @@ export class TlcRuntime {
   }
 
   #get(name: string): TlaValue | undefined {
+    const duration = Math.floor((performance.now() - this.#startedAt) / 1000);
+    if (this.#walks !== undefined) {
+      this.hasReadLevel ||= name === 'level';
+      const { level, traces, generated } = this.#walks.counts();
+      // In TLC's simulation, the diameter is the number of walks.
+      if (name === 'diameter') return traces;
+      if (name === 'traces') return undefined;
+      const stats = { traces, duration, generated: Math.min(generated, 2 ** 31 - 1) };
+      return tlcGetValues(
+        stats,
+        level + this.#levelOffset,
+        this.#engine.checkDeadlock,
+        this.#walks.config,
+      )(name);
+    }
     this.hasReadLevel ||= name === 'level' || name === 'diameter' || name === 'stats';
     const { depth = 0, generated = 0, queue = 0, seen } = this.search ?? {};
-    const duration = Math.floor((performance.now() - this.#startedAt) / 1000);
     const stats = { distinct: seen?.rows ?? 0, generated, diameter: depth, queue, duration };
     return tlcGetValues(stats, depth + this.#levelOffset, this.#engine.checkDeadlock)(name);
   }
 }
 
-/** The values of `TLCGet` for a search. A specification always sees a single worker. */
+/** The values of `TLCGet`. A specification always sees a single worker. */
 export function tlcGetValues(
   stats: TlaRecord,
   level: number,
   deadlock: boolean,
+  settings?: TlaRecord,
 ): (name: string) => TlaValue | undefined {
-  const config = { mode: 'bfs', worker: 1, deadlock, seed: '0', fingerprint: '0', install: '' };
+  const config = { mode: 'bfs', worker: 1, deadlock, seed: '0', fingerprint: '0', install: '', ...settings };
   const values: TlaRecord = { ...stats, level, stats, config };
   return (name) => (Object.hasOwn(values, name) ? values[name] : undefined);
 }

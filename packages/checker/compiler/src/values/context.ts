@@ -10,6 +10,8 @@ export interface EvaluationContext {
   readonly warnings?: Map<string, string>;
   /** Returns the value of `TLCGet` for a string key, if it is available. */
   readonly tlcGet?: ((name: string) => TlaValue | undefined) | undefined;
+  /** Called for `TLCSet("exit", TRUE)`, whose register the next successor may overwrite. */
+  readonly onExit?: () => void;
   /** Returns the value of `TLCExt!CounterExample`. Only a postcondition has one. */
   readonly counterexample?: (() => TlaValue) | undefined;
   /** Whether a primed expression is being evaluated, in which `TLCGet("level")` is the level of the next state. */

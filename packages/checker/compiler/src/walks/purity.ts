@@ -1,12 +1,39 @@
+import { operations } from '../builtins/table.js';
 import type { CompiledModel } from '../compile.js';
 import { isNondeterministic } from '../ir/analysis.js';
-import { evaluatedFormulas } from '../ir/used-formulas.js';
-import { unknownSpan } from '../values/errors.js';
+import type { Formula } from '../ir/formula.js';
+import { reachableFormulas, usedBuiltins } from '../ir/used-formulas.js';
+import { bodyNamed } from '../lower/tlc-get.js';
 
-/** Whether steps and checks depend only on states. Only then can a walk be restarted, shortened or replayed. */
-export function isPure({ engine, lowered }: CompiledModel, until: string | undefined): boolean {
-  const goal = until === undefined ? undefined : lowered.operators.get(until)?.definition().body;
-  if (engine.hasEffects === true || (goal && lowered.lowering.facts.hasEffects(goal))) return false;
-  const items = [...evaluatedFormulas(lowered).filter(({ op }) => op === 'builtin'), ...(goal ? [goal] : [])];
-  return !isNondeterministic({ op: 'and', items, span: unknownSpan });
+/**
+ * An operator that makes the outcome depend on more than the states. Without one, a walk can be restarted, shortened or
+ * replayed, and a search checks the same model as the walks. Printing changes no outcome.
+ */
+export function findImpurity(
+  { engine, lowered }: CompiledModel,
+  until: string | undefined,
+  postconditions: readonly string[],
+): Formula<'builtin'> | undefined {
+  const builtinsOf = (names: readonly string[]): readonly Formula<'builtin'>[] =>
+    reachableFormulas(names.flatMap((name) => bodyNamed(name, lowered) ?? [])).filter(
+      (part) => part.op === 'builtin',
+    );
+  const inGoal = builtinsOf(until === undefined ? [] : [until]);
+  const builtins = [...usedBuiltins(lowered), ...inGoal];
+  // The effects of a constant or an assumption are the same in every thread, unless it asks about the run.
+  const hasEffects = engine.hasEffects === true || inGoal.some(isEffect);
+  return (
+    builtins.find((part) => isNondeterministic({ ...part, arguments: [] })) ??
+    builtins.find(hasEffects ? isEffect : readsRun) ??
+    builtinsOf(postconditions).find(readsRun)
+  );
+}
+
+function isEffect({ name }: Formula<'builtin'>): boolean {
+  return operations.get(name)?.hasEffects === true && !name.startsWith('Print');
+}
+
+/** Whether it may be a `TLCGet` of something other than a numbered register. */
+function readsRun({ name, arguments: [key] }: Formula<'builtin'>): boolean {
+  return name === 'TLCGet' && !(key?.op === 'constant' && typeof key.value === 'number');
 }

@@ -1,3 +1,4 @@
+import { modelValue, TlaSet } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { compiledUnits } from '../../test/support.js';
 import type { Ending } from '../search/types.js';
@@ -18,6 +19,19 @@ async function replayed(values: readonly number[]): Promise<Ending> {
 it('confirms a violation without its loops, despite an error in another action', async () => {
   const path = [0, 1, 2, 3].map((x) => [x, 0]);
   expect(await replayed([0, 1, 0, 1, 2, 1, 2, 3])).toMatchObject({ type: 'invariant', path });
+});
+
+it('tells a model value from the value that it is named after', async () => {
+  const text = String.raw`E == INSTANCE TLCExt
+Named(name) == E!TLCModelValue(name)
+Init == x = 0 /\ y = [a |-> {<<0>>}]
+Next == x' \in {1, Named("1"), Named("a-b")} /\ y' = y
+Inv == x # Named("a-b")`;
+  const { lowered } = await compiledUnits(text, 'INIT Init NEXT Next INVARIANT Inv');
+  const y = { a: new TlaSet([[0]]) };
+  const path = [0, 1, modelValue('1'), modelValue('a-b')].map((x) => [x, y]);
+  const ending = replay(lowered, structuredClone(toFinding('invariant', path)), {});
+  expect('path' in ending && ending.path.map(([x]) => x)).toEqual(path.map(([x]) => x));
 });
 
 it.each([

@@ -1,5 +1,4 @@
 // A guided walk is pieced together from saved states, perhaps in another thread, so only its replay is reported.
-import { key, parseValue } from '@synod/tla';
 import { emitProgram } from '../codegen/program.js';
 import type { Lowered } from '../ir/model.js';
 import { loadProgram } from '../load-program.js';
@@ -7,30 +6,32 @@ import { checkAssumptions, failureFromError, outcomeOf, type SearchFailure } fro
 import type { SimulationOptions } from '../search/simulate.js';
 import { graphOfWalks } from '../search/state-graph.js';
 import type { Ending, PathState } from '../search/types.js';
+import { withContext } from '../values/context.js';
+import { fromPortable, type PortableValue, toPortable } from './portable-value.js';
 import { Stepper, type Successor } from './stepper.js';
 
 /** A behaviour that ends a simulation, in a form that can be sent to another thread. */
 export interface Finding {
   readonly type: Ending['type'] | 'liveness';
-  /** The canonical text of each state. A lasso ends with the state that its loop returns to. */
-  readonly states: readonly string[];
+  /** A lasso ends with the state that its loop returns to. */
+  readonly states: readonly PortableValue[];
   /** The message of an evaluation error. */
   readonly message: string | undefined;
 }
 
 export function toFinding(type: Finding['type'], path: readonly PathState[], message?: string): Finding {
-  const states = path.map((state) => key(state));
+  const states = path.map((state) => toPortable(state));
   return { type, states: type === 'liveness' ? states : withoutLoops(states), message };
 }
 
 /** The last step stays, because it may violate an action property by returning to an earlier state. */
-function withoutLoops(states: readonly string[]): readonly string[] {
-  const lastVisit = new Map(states.slice(0, -1).map((state, index) => [state, index]));
-  const kept: string[] = [];
+function withoutLoops(states: readonly PortableValue[]): readonly PortableValue[] {
+  const keys = states.slice(0, -1).map((state) => JSON.stringify(state));
+  const lastVisit = new Map(keys.map((key, index) => [key, index]));
+  const kept: PortableValue[] = [];
   for (let index = 0; index < states.length - 1; index++) {
-    const state = states[index] as string;
-    kept.push(state);
-    index = lastVisit.get(state) as number;
+    kept.push(states[index] as PortableValue);
+    index = lastVisit.get(keys[index] as string) as number;
   }
   return [...kept, ...states.slice(-1)];
 }
@@ -44,11 +45,15 @@ function withoutLoops(states: readonly string[]): readonly string[] {
 export function replay(
   lowered: Lowered,
   finding: Finding,
-  { check, onWalks }: Pick<SimulationOptions, 'check' | 'onWalks'>,
+  options: Pick<SimulationOptions, 'check' | 'onWalks' | 'onPrint'>,
 ): Ending {
+  return withContext({ print: options.onPrint }, () => follow(lowered, finding, options));
+}
+
+function follow(lowered: Lowered, finding: Finding, { check, onWalks }: SimulationOptions): Ending {
   const engine = loadProgram(emitProgram(lowered, { labels: false, memo: false }));
-  const stepper = new Stepper(engine, check, () => 0);
-  const path = finding.states.map((text) => parseValue(text) as PathState);
+  const stepper = new Stepper(engine, { check, random: () => 0 });
+  const path = finding.states.map((state) => fromPortable(state) as PathState);
   const walk = path.map((state) => (engine.encode(state) ? engine.successor.slice() : refute()));
   const falseAssumption = checkAssumptions(engine);
   if (falseAssumption !== undefined) return falseAssumption;

@@ -7,6 +7,7 @@ import type { SearchFailure } from '../search/failure.js';
 import { batchEntry } from '../search/insert.js';
 import type { Rows } from '../search/seen-set.js';
 import { stateKeys } from '../search/state-keys.js';
+import type { TlcRuntime } from '../search/tlc-runtime.js';
 
 /** Most disjuncts fail at their first guard, so building and checking a successor costs as much as several of them. */
 const checkCost = 8;
@@ -16,12 +17,18 @@ export interface Successor {
   readonly label: number;
 }
 
+interface StepperOptions {
+  readonly check: CheckOptions | undefined;
+  readonly random: () => number;
+  readonly runtime?: TlcRuntime;
+}
+
 /** Generates and checks the successors of one state at a time, with the code of the exhaustive search. */
 export class Stepper {
   readonly engine: Engine;
   /** After `start`: the initial states that the constraints allow. */
   readonly initial: Int32Array[] = [];
-  /** After `step`: a random one of the successors that the constraints allow, other than the state itself. */
+  /** After `step`: a random one of the successors that the constraints allow, other than the state itself unless the model reads the level. */
   chosen: Int32Array | undefined;
   /** The stuttering steps that were generated so far. */
   stutters = 0;
@@ -36,7 +43,7 @@ export class Stepper {
   #generated = 0;
 
   /** @param previous a stepper whose counts this one continues */
-  constructor(engine: Engine, check: CheckOptions | undefined, random: () => number, previous?: Stepper) {
+  constructor(engine: Engine, { check, random, runtime }: StepperOptions, previous?: Stepper) {
     const next: Engine['next'] = (states, at, emit) => {
       if (this.#only === undefined) return engine.next(states, at, emit);
       return this.#only.forEach(({ state, label }) => {
@@ -61,7 +68,8 @@ export class Stepper {
       return 0;
     };
     this.engine = engine;
-    this.#expander = createExpander(unreduced, rows, undefined, selectChecks(engine, check), {
+    const checks = selectChecks(runtime?.engineFor(engine) ?? engine, check);
+    this.#expander = createExpander(unreduced, rows, undefined, checks, {
       add,
       defersChecks: false,
       limit: Number.POSITIVE_INFINITY,
@@ -69,7 +77,8 @@ export class Stepper {
       exclude: () => undefined,
       stutter: () => {
         this.stutters++;
-        return false;
+        // The same state can behave differently at the next level.
+        return runtime?.hasReadLevel === true;
       },
     });
     this.#heap = heapOf(engine);

@@ -6,7 +6,7 @@ import type {
   Simulation,
   SimulationOptions,
 } from '@synod/compiler/explore';
-import { type Finding, takeWalks, toFinding } from '@synod/compiler/internal';
+import { type Finding, type TlcValues, takeWalks, toFinding } from '@synod/compiler/internal';
 import type { LivenessResult } from '../liveness/check.js';
 
 /** One thread's part of a timed simulation, as plain data. */
@@ -36,6 +36,7 @@ export interface Summary {
 export interface ThreadResult {
   readonly summary: Summary;
   readonly ending: Ending;
+  readonly tlc: TlcValues;
   readonly liveness: LivenessResult | undefined;
 }
 
@@ -48,7 +49,7 @@ export async function runTask(engine: Engine, task: Task, hooks: SimulationOptio
   let mayContinue = true;
   const onWalks: SimulationOptions['onWalks'] =
     checker && ((graph) => (mayContinue = checker.onWalks(graph)));
-  const { ending, ...counts } = await takeWalks(engine, { ...hooks, ...task, onWalks }, task);
+  const { ending, tlc, ...counts } = await takeWalks(engine, { ...hooks, ...task, onWalks }, task);
   const liveness = checker?.result();
   const summary = {
     seed: task.seed,
@@ -59,7 +60,7 @@ export async function runTask(engine: Engine, task: Task, hooks: SimulationOptio
     finding: task.isGuided && counts.walks > 0 ? findingOf(ending, liveness) : undefined,
     undecided: liveness?.undecided ?? [],
   };
-  return { summary, ending, liveness };
+  return { summary, ending, liveness, tlc };
 }
 
 function findingOf(ending: Ending, liveness: LivenessResult | undefined): Finding | undefined {

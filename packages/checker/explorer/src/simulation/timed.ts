@@ -6,18 +6,19 @@ import {
   type SimulationOptions,
   withTimeLimit,
 } from '@synod/compiler/explore';
-import { isPure, replay, wideRandom } from '@synod/compiler/internal';
+import { replay, type TlcValues, wideRandom } from '@synod/compiler/internal';
 import { isOutOfMemory } from '@synod/tla';
 import type { LivenessResult } from '../liveness/check.js';
 import { type Counts, runTask, type Summary, type Task, type ThreadResult } from './thread.js';
 import { runInWorker } from './workers.js';
 
 type Options = SimulationOptions &
-  Pick<Task, 'check' | 'durationMs' | 'depthOption'> & { readonly threads: number };
+  Pick<Task, 'check' | 'durationMs' | 'depthOption' | 'isGuided'> & { readonly threads: number };
 
 interface TimedSimulation extends Simulation {
   readonly seed: number;
   readonly threads: number;
+  readonly tlc: TlcValues;
   readonly liveness: LivenessResult | undefined;
 }
 
@@ -30,14 +31,18 @@ export async function simulateTimed(model: CompiledModel, options: Options): Pro
   const decisive =
     summaries.find(({ finding }) => finding !== undefined) ??
     [main.summary, ...summaries].find(({ endsRun, type }) => endsRun && type !== 'cancelled');
-  const run = { ...counts, threads: tasks.length, seed: (decisive ?? main.summary).seed };
+  const run = { ...counts, threads: tasks.length, tlc: main.tlc, seed: (decisive ?? main.summary).seed };
   if (decisive?.finding !== undefined) {
     const { finding } = decisive;
     const checker =
       finding.type === 'liveness'
         ? (await import('../liveness/check.js')).walkChecker(model, options.depthOption)
         : undefined;
-    const replayed = withTimeLimit(options)(() => replay(model.lowered, finding, { ...options, ...checker }));
+    // The main thread has printed as it walked, and the others print nothing.
+    const silenced = decisive === main.summary && { onPrint: () => undefined };
+    const replayed = withTimeLimit(options)(() =>
+      replay(model.lowered, finding, { ...options, ...checker, ...silenced }),
+    );
     const liveness = checker?.result() ?? (main.liveness && { ...main.liveness, violation: undefined });
     return { ...run, ending: replayed?.value ?? { type: 'cancelled' }, liveness };
   }
@@ -58,7 +63,7 @@ export async function simulateTimed(model: CompiledModel, options: Options): Pro
 
 function tasksOf(model: CompiledModel, options: Options): readonly Task[] {
   const { seed = 0, walks = Number.POSITIVE_INFINITY, depth, durationMs, check, depthOption } = options;
-  const isGuided = isPure(model, check.until);
+  const { isGuided } = options;
   // A worker's counterexample reaches the report only through its replay.
   const count = isGuided ? Math.min(options.threads, walks) : 1;
   const common = { depth, durationMs, isGuided, check, depthOption, unchecked: model.unchecked };

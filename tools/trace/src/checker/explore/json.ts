@@ -18,7 +18,7 @@ export function reportJson(report: Report): string {
   const { until, seed = 0 } = flags;
   const { walks } = stats;
   const checked = walks === undefined ? decidedChecks(conclusion) : [];
-  const isQuery = until !== undefined || search.outcome.type === 'walked';
+  const isQuery = until !== undefined || (search.outcome.type === 'walked' && result.verdict !== 'violated');
   return conclusionJson(conclusion, {
     ...(isQuery && conclusion.verdict !== 'inconclusive' ? { verdict: 'done' } : {}),
     model: result.model,

@@ -31,8 +31,11 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
     if (result.stats.states === 0)
       throw new InputError('options', '--simulate checked nothing: the model has no initial state');
     const first = result.unchecked.find(({ status }) => status === 'undecided');
-    if (first !== undefined)
-      throw new InputError('options', `--simulate could not check property ${first.name}: ${first.reason}`);
+    if (first !== undefined && result.verdict !== 'violated')
+      throw new InputError(
+        'options',
+        `--simulate could not check ${first.kind} ${first.name}: ${first.reason}`,
+      );
   }
   const report = { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
   return { ...report, conclusion: withOverridden(withCountCheck(report), flags) };

@@ -79,14 +79,24 @@ function reproduction({ result, search, flags }: Report): string {
 
 function stepRows({ result: { stats } }: Report): readonly (readonly [string, string])[] {
   if (stats.simulation === undefined) return [];
-  const { steps, neverTaken } = stats.simulation;
+  const { steps, neverTaken, unguided } = stats.simulation;
   const actions = neverTaken.length === 0 ? '' : `; actions never taken: ${neverTaken.join(', ')}`;
-  return [['steps', `${thousands(steps)}${actions}`]];
+  const rows: [string, string][] = [['steps', `${thousands(steps)}${actions}`]];
+  if (unguided !== undefined) {
+    const { operator, file, line } = unguided;
+    rows.push([
+      'unguided',
+      `${operator} (${file}, line ${line}) rules out guidance, threads and the exhaustive search`,
+    ]);
+  }
+  return rows;
 }
 
 /** What a folder check, which prints no summary of a model that passed, says about a simulation with a duration. */
 export function simulationNotes(report: Report): readonly string[] {
-  return stepRows(report).map(([label, text]) => `${label}: ${text}; reproduce with ${reproduction(report)}`);
+  return stepRows(report).map(([label, text]) =>
+    label === 'steps' ? `${label}: ${text}; reproduce with ${reproduction(report)}` : `${label}: ${text}`,
+  );
 }
 
 /** The checks that failed, and those that passed or, in a simulation, did not fail. */
