@@ -104,8 +104,7 @@ export function compileLowered(
   const program = emitProgram(lowered, { labels, countSteps, memo, operatorNames });
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values: program, packed: undefined };
-  const engine = Object.assign(loadEngine(programs), { queueProperties: queueProperties(lowered) });
-  if (!labels) allowDeltas(engine, lowered);
+  const engine = newEngine({ programs, lowered }, { labels });
   const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may report different state counts, because it compares variables in a different order`;
   return {
     engine,
@@ -127,6 +126,16 @@ export function compileLowered(
     ],
     unchecked,
   };
+}
+
+/** An engine for a compiled model. It shares no values with the others, so dropping it frees them. */
+export function newEngine(
+  { programs, lowered }: Pick<CompiledModel, 'programs' | 'lowered'>,
+  { labels = false }: Pick<CompileOptions, 'labels'> = {},
+): Engine {
+  const engine = Object.assign(loadEngine(programs), { queueProperties: queueProperties(lowered) });
+  if (!labels) allowDeltas(engine, lowered);
+  return engine;
 }
 
 /** Synod gives `TLCGet("level")` the meaning that it has in TLC's development builds. */

@@ -8,7 +8,7 @@ export { isSkipWarning } from './builtins/skipping.js';
 export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
 export { findIgnoredInput } from './checklist/ignored-input.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
-export { compileLowered } from './compile.js';
+export { compileLowered, newEngine } from './compile.js';
 export { findConditions } from './conditions/find.js';
 export { createJudge, type Judgement } from './conditions/judge.js';
 export { defineExpression } from './define-expression.js';
@@ -55,7 +55,7 @@ export { lower } from './lower/model.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
-export { syntaxWarnings } from './parse/syntax.js';
+export { placeOf, syntaxWarnings } from './parse/syntax.js';
 export { maxTuples, type ParameterRange } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export type { Failure } from './refinement/failure.js';
@@ -63,13 +63,15 @@ export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
 export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';
 export { link } from './resolve/link.js';
+export type { SharedSearchOptions } from './search/beside-walks.js';
 export { runTimeSliced } from './search/deadline.js';
 export { checkAssumptions } from './search/failure.js';
 export { heapLimit, machineMemory } from './search/memory.js';
-export { type TlcValues, takeWalks } from './search/simulate.js';
+export { defaultDepth, type TlcValues, takeWalks } from './search/simulate.js';
 export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
+export { Turn } from './search/turns.js';
 export {
   type ConstantOption,
   eitherOption,

@@ -130,7 +130,7 @@ function withoutWitness(probe: Probe, scope: string): Doubt {
   };
 }
 
-function unsoundReductions({ model: { lowered }, config, deadline }: Job): readonly Doubt[] {
+export function unsoundReductions({ model: { lowered }, config, deadline }: Job): readonly Doubt[] {
   const doubts: Doubt[] = [];
   const add = (name: string, waiver: Waiver, reason: string): void => {
     doubts.push({ kind: 'search', name, waiver, reason });

@@ -90,7 +90,8 @@ export interface CheckModelOptions extends DenyOption, SpecificationOptions {
   readonly simulate?:
     | {
         /**
-         * Takes guided walks on all `workers` for this long, or until there have been `walks` of them. If they find no
+         * Takes guided walks on all `workers` for this long, or until there have been `walks` of them, beside an
+         * exhaustive search. If that explores every state, its result ends the run. Otherwise, if nothing finds a
          * violation, the verdict is `holds`, and `unchecked` lists the checks as `partial`.
          */
         readonly durationMs?: number | undefined;
@@ -212,7 +213,7 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
         `${optionName('maxStates')} applies only to an exhaustive search: use ${walks} and ${depth} to limit ${simulation}`,
       );
     if (options.memoryPercent !== undefined)
-      rejectOptions(`${simulation} stores no states: remove ${optionName('memoryPercent')}`);
+      rejectOptions(`${simulation} has a fixed memory limit: remove ${optionName('memoryPercent')}`);
     if (workers !== undefined && simulate.durationMs === undefined)
       rejectOptions(
         `${simulation} is single-threaded: remove ${optionName('workers')}, or add ${optionName('simulate.durationMs')}`,

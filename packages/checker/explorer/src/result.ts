@@ -7,7 +7,7 @@ export type CheckResult = HoldsResult | ViolatedResult | InconclusiveResult;
 
 /**
  * All reachable states were explored and every check passed. With the `until` option, it means only that a target state is reachable,
- * and with `simulate.durationMs`, only that the walks found no violation.
+ * and with `simulate.durationMs`, unless `stats.simulation.search.end` is `verdict`, only that no violation was found.
  */
 export interface HoldsResult extends ResultDetails {
   readonly verdict: 'holds';
@@ -176,7 +176,7 @@ export interface Stats {
   readonly generated: number | undefined;
   /** The number of breadth-first levels. In a simulation or with `depthFirst`, the length of the longest walk or path taken. */
   readonly depth: number;
-  /** The number of random walks. Undefined unless this was a simulation. */
+  /** The number of random walks, which may be 0 if the search beside them was quick. Undefined unless this was a simulation. */
   readonly walks: number | undefined;
   /** Present after a simulation with a `durationMs`. */
   readonly simulation?: {
@@ -186,6 +186,10 @@ export interface Stats {
     readonly seed: number;
     /** The actions of which no step was checked. */
     readonly neverTaken: readonly string[];
+    /** The total length of all walks. */
+    readonly states?: number;
+    /** Present unless the simulation is `unguided`. */
+    readonly search?: SearchBesideWalks;
     readonly unguided?: Unguided;
   };
   /** For a trace specification: the most records that one behaviour matched, and the length of its logs. */
@@ -198,11 +202,23 @@ export interface Stats {
   readonly durationMs: number;
 }
 
+/** How far the exhaustive search beside the walks got. */
+export interface SearchBesideWalks {
+  readonly states: number;
+  /** Invariants and action properties were checked on every behaviour with up to this many states. */
+  readonly depth: number;
+  /**
+   * - `verdict`: it explored every state, or found something. The result and its other `stats` are those of this search.
+   * - `depth`, `memory`: it reached a limit, and left the rest of the run to the walks.
+   * - `stopped`: the run ended first.
+   */
+  readonly end: 'verdict' | 'depth' | 'memory' | 'stopped';
+}
+
 /** The operator because of which a simulation with a `durationMs` has one thread, no guidance and no exhaustive search. */
 export interface Unguided {
   readonly operator: string;
-  readonly file: string;
-  readonly line: number;
+  readonly place: Place;
 }
 
 /** A check that the cfg file or an option requests. */

@@ -12,6 +12,8 @@ import {
   findImpurity,
   isRecordSource,
   machineMemory,
+  placeOf,
+  type SharedSearchOptions,
   type TlcValues,
   takeWalks,
 } from '@synod/compiler/internal';
@@ -19,15 +21,14 @@ import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
 import type { LivenessResult } from './liveness/check.js';
-import type { Unguided } from './result.js';
+import type { Stats } from './result.js';
+import type { TimedOptions } from './simulation/timed.js';
 
 /** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
 export interface Search extends EngineExploration {
   readonly walks?: number;
-  /** These two are present after a simulation with a duration. */
-  readonly steps?: number;
-  readonly seed?: number;
-  readonly unguided?: Unguided;
+  /** Present after a simulation with a duration. */
+  readonly timed?: Omit<NonNullable<Stats['simulation']>, 'neverTaken'>;
   /** Present after a simulation. */
   readonly tlc?: TlcValues;
   /** Present if another program did the search, such as `TLC 2.18`. */
@@ -41,6 +42,8 @@ export interface Search extends EngineExploration {
 }
 
 type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInterrupt'>;
+
+export type SearchLimits = StopConditions & Pick<SharedSearchOptions, 'turn' | 'memory' | 'maxDepth'>;
 
 const maxWorkers = 64;
 const sampleSize = 300;
@@ -69,10 +72,14 @@ export function searchStates(job: Job, onProgress: (search: Search) => void): Pr
   });
 }
 
-async function explore(job: Job, stop: StopConditions, onSearch: (search: Search) => void): Promise<Search> {
+async function explore(
+  job: Job,
+  { maxDepth, ...stop }: SearchLimits,
+  onSearch: (search: Search) => void,
+): Promise<Search> {
   const { model, options } = job;
   const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
-  const memory = Math.floor((machineMemory() * (options.memoryPercent ?? 50)) / 100);
+  const memory = stop.memory ?? Math.floor((machineMemory() * (options.memoryPercent ?? 50)) / 100);
   const recordsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
   // The `alwaysPossible` check (AG EF) needs all states, so an early liveness violation must not end the search.
   const partialChecker =
@@ -82,6 +89,7 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
   const { graph, partialGraph, ...found } = await exploreEngine(model.engine, {
     ...stop,
     ...(onPrint === undefined ? {} : { onPrint }),
+    ...(maxDepth !== undefined && { maxDepth }),
     limit,
     memory,
     check: engineChecks(job),
@@ -152,24 +160,7 @@ async function runSimulation(
     },
   } satisfies SimulationOptions;
   const durationMs = simulate?.durationMs;
-  if (durationMs !== undefined) {
-    const { simulateTimed } = await import('./simulation/timed.js');
-    const threads = options.memoize === false ? 1 : Math.min(options.workers ?? job.processors, maxWorkers);
-    const impurity = findImpurity(model, options.until, job.config.postconditions ?? []);
-    const { states, ...timed } = await simulateTimed(model, {
-      ...settings,
-      durationMs,
-      threads,
-      depthOption,
-      isGuided: impurity === undefined,
-    });
-    const unguided = impurity && {
-      operator: impurity.name,
-      file: impurity.span.file,
-      line: impurity.span.line,
-    };
-    return { ...timed, distinct: states, bytes: 0, ...(unguided && { unguided }) };
-  }
+  if (durationMs !== undefined) return runTimed(job, stop, { ...settings, durationMs, depthOption });
   const checker = hasTemporalProperties(model)
     ? (await import('./liveness/check.js')).walkChecker(model, depthOption)
     : undefined;
@@ -178,6 +169,30 @@ async function runSimulation(
     onWalks: checker?.onWalks,
   });
   return { ...simulation, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
+}
+
+async function runTimed(
+  job: Job,
+  stop: StopConditions,
+  settings: Omit<TimedOptions, 'threads' | 'isGuided'>,
+): Promise<Search> {
+  const { model, config, options, processors } = job;
+  const { simulateTimed } = await import('./simulation/timed.js');
+  const threads = options.memoize === false ? 1 : Math.min(options.workers ?? processors, maxWorkers);
+  const impurity = findImpurity(model, options.until, config.postconditions ?? []);
+  const isGuided = impurity === undefined;
+  const unguided = impurity && { unguided: { operator: impurity.name, place: placeOf(impurity.span) } };
+  const walk = async (sharing?: Pick<TimedOptions, 'signal' | 'turn'>): Promise<Search> => {
+    const simulation = await simulateTimed(model, { ...settings, ...sharing, threads, isGuided });
+    const { states, steps = 0, seed, ...rest } = simulation;
+    return { ...rest, distinct: states, bytes: 0, timed: { steps, seed, states, ...unguided } };
+  };
+  if (!isGuided) return walk();
+  return (await import('./simulation/with-search.js')).searchAndWalk(job, {
+    threads,
+    explore: (own, limits, onProgress) => explore(own, { ...stop, ...limits }, onProgress),
+    walk,
+  });
 }
 
 /** @throws InputError `options` if the cfg file lists a check that this simulation cannot perform */

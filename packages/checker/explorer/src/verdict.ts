@@ -57,9 +57,9 @@ async function resultOf(
   if (holds(job, decision.conclusion)) {
     if (outcome.type !== 'reached') {
       const extent =
-        search.steps === undefined
+        search.timed === undefined || outcome.type === 'complete'
           ? `${thousands(search.distinct)} states`
-          : `${thousands(search.steps)} steps of random walks, which are not exhaustive`;
+          : `${thousands(search.timed.steps)} steps of random walks, which are not exhaustive`;
       const message = withModelName(`no violation in ${extent}`);
       return { verdict: 'holds', message, ...details };
     }
@@ -246,7 +246,6 @@ async function detailsOf(
 ): Promise<Details> {
   const { search, alwaysPossible, durationMs } = results;
   const { model } = job;
-  const { steps = 0, seed, unguided } = search;
   const coverage = actionCoverage(model.engine, search);
   const neverTaken = coverage.filter((action) => action.steps === 0).map(({ name }) => name);
   return {
@@ -256,7 +255,7 @@ async function detailsOf(
       generated: search.uncounted === undefined ? search.generated : undefined,
       depth: search.depth,
       walks: search.walks,
-      ...(seed !== undefined && { simulation: { steps, seed, neverTaken, ...(unguided && { unguided }) } }),
+      ...(search.timed && { simulation: { ...search.timed, neverTaken } }),
       ...(results.logs && { records: results.logs.records }),
       workers: search.threads,
       stateBytes: search.bytes,

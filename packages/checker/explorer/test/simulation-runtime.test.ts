@@ -69,6 +69,7 @@ Q == TLCGet("stats").traces < 3`;
   ])('names the operator that turns guidance off: %s', async (text, cfg, operator) => {
     const { verdict, stats } = await simulate(text, cfg);
     expect(verdict).toBe('holds');
-    expect(stats.simulation?.unguided).toEqual(operator && { operator, file: expect.any(String), line: 5 });
+    const unguided = stats.simulation?.unguided;
+    expect([unguided?.operator, unguided?.place.line]).toEqual([operator, operator && 5]);
   });
 });

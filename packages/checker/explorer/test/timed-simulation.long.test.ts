@@ -1,7 +1,15 @@
 // Every run ends at its number of walks or at a violation, long before its duration, unless the test says otherwise.
+import { Turn } from '@synod/compiler/internal';
 import { type CheckModelOptions, type CheckResult, checkModel } from '@synod/explorer';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { writeModel } from './write-model.js';
+
+// The exhaustive search would decide these small models before the first walk, so it gets no share of the work.
+beforeEach(() => {
+  const pair = Turn.pair.bind(Turn);
+  const spy = vi.spyOn(Turn, 'pair').mockImplementation(() => pair(0));
+  return () => spy.mockRestore();
+});
 
 function simulate(definitions: string, cfg: string, options: CheckModelOptions = {}): Promise<CheckResult> {
   const M = String.raw`---- MODULE M ----
@@ -115,6 +123,23 @@ describe('a run that finds nothing', () => {
       'aborted',
     );
   });
+});
+
+it('keeps its guidance and its threads if the model prints', async () => {
+  const printed: string[] = [];
+  const lock = "Next == x' \\in {0, x + 1}\nP == x < 40 \\/ Print(x, FALSE)";
+  const options = {
+    workers: 2,
+    simulate: { walks: 8000 },
+    onPrint: (text: string) => void printed.push(text),
+  };
+  const result = await simulate(lock, 'INVARIANT P', options);
+  expect([valuesOf(result), result.stats.workers, printed[0]]).toEqual([upTo(40), 2, '40  FALSE']);
+});
+
+it('confirms a counterexample with model values whose names do not parse', async () => {
+  const text = 'E == INSTANCE TLCExt\nV == E!TLCModelValue("a-1")\nNext == x\' = V\nP == x # V';
+  expect((await simulate(text, 'INVARIANT P')).verdict).toBe('violated');
 });
 
 it('reaches a goal without loops', async () => {

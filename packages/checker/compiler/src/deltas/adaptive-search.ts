@@ -1,11 +1,12 @@
 import { type Engine, RestartSearch } from '../engine.js';
 import { encoderOf } from '../engine-internals.js';
+import { charged, type SharedSearchOptions } from '../search/beside-walks.js';
 import { BreadthFirstSearch, type Position } from '../search/breadth-first.js';
 import { heapLimit, heapMonitor } from '../search/memory.js';
 import { hasSharedKeys } from '../search/state-keys.js';
 import type { SearchEnd } from '../search/state-search.js';
 import type { TlcRuntime } from '../search/tlc-runtime.js';
-import type { EngineExploreOptions, ExplorationProgress } from '../search/types.js';
+import type { ExplorationProgress } from '../search/types.js';
 import { evaluationContext } from '../values/context.js';
 import { asBailout, Bailout } from './bailout.js';
 import { countersOf, memoizingCounters, sampleSize } from './counters.js';
@@ -33,7 +34,7 @@ interface HandOver extends Attempt {
 }
 
 interface AdaptiveSearchOptions extends EligibleModel {
-  readonly options: EngineExploreOptions;
+  readonly options: SharedSearchOptions;
   readonly tlcRuntime: TlcRuntime;
   readonly policy: Policy;
 }
@@ -75,7 +76,7 @@ export class AdaptiveSearch {
 
   /** Expands some states. @throws RestartSearch if a new memoizing search is to take over */
   step(memoizing: BreadthFirstSearch): SearchEnd | undefined {
-    const { policy, lowered } = this.#setup;
+    const { policy, lowered, options } = this.#setup;
     if (this.#handOver !== undefined) return this.#copyStates(this.#handOver, memoizing);
     const attempt = this.#attempt;
     const turn = this.#hasBailedOut
@@ -85,7 +86,8 @@ export class AdaptiveSearch {
           attempt && countersOf(attempt.search, attempt.deltas.learner.tables.trees.misses),
         );
     memoizing.holdsWorkers = turn === 'undecided';
-    if (turn === 'memoizing' || turn === 'undecided') return memoizing.step() ?? memoizing.limitMemory();
+    if (turn === 'memoizing' || turn === 'undecided')
+      return charged(options, memoizing, () => memoizing.step() ?? memoizing.limitMemory());
     try {
       if (turn === 'bail out') throw new Bailout('the trees do not pay');
       if (attempt !== undefined) return this.#advance(attempt, memoizing);
@@ -145,7 +147,9 @@ export class AdaptiveSearch {
       throw new Bailout('the values take too much of the heap');
     let end: SearchEnd | undefined;
     try {
-      end = deltas.learner.enter(() => search.step() ?? search.limitMemory());
+      const step = (): SearchEnd | undefined =>
+        deltas.learner.enter(() => search.step() ?? search.limitMemory());
+      end = charged(this.#setup.options, search, step, deltas.learner.tables.trees);
     } catch (error) {
       const { generated } = attempt.position;
       if (!(error instanceof WrongKind) || this.#repeated > freeRepeats + 2 * generated) throw error;
@@ -162,8 +166,8 @@ export class AdaptiveSearch {
     const type = typeof end === 'string' ? end : end.reason.type;
     const isOwnError =
       typeof end !== 'string' && 'error' in end.reason && end.reason.error !== deltas.audit.error;
-    // The memoizing engine may need less memory for the same states.
-    if (isOwnError || type === 'memory') {
+    // The memoizing engine may need less memory for the same states. Beside walks, the copy would exceed the search's share.
+    if (isOwnError || (type === 'memory' && this.#setup.options.turn === undefined)) {
       this.bailOut(new Bailout(type), memoizing, type === 'memory');
       return undefined;
     }

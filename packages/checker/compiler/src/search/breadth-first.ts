@@ -1,5 +1,6 @@
 import type { Engine } from '../engine.js';
 import { nodeProcess } from '../platform.js';
+import type { SharedSearchOptions } from './beside-walks.js';
 import { DeferredChecks } from './deferred-checks.js';
 import type { SearchFailure } from './failure.js';
 import { batchEntry, failureAt } from './insert.js';
@@ -41,7 +42,7 @@ export class BreadthFirstSearch extends StateSearch {
   /** Delays the workers that have no explicit threshold. */
   holdsWorkers = false;
   protected readonly pathBytesPerState: number = 1 / 4;
-  readonly #options: EngineExploreOptions;
+  readonly #options: SharedSearchOptions;
   #parents: ParentLinks = new ParentLinks();
   readonly #recorder: GraphRecorder | undefined;
   /** The rows of this level that remain to be expanded. Row -1 generates the initial states. */
@@ -144,6 +145,7 @@ export class BreadthFirstSearch extends StateSearch {
       this.depth++;
       this.#levelStarts.push(this.#end);
     }
+    if (this.depth === this.#options.maxDepth) return { reason: { type: 'limit' }, row: -1, generated: 0 };
     if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
     const failure = this.#expandBatch();
     // States whose checks were deferred were found before this failure, so a violation in one of them takes precedence.

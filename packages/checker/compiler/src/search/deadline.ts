@@ -3,6 +3,7 @@ import { preservingSuccessorQuery } from '../plan/query/operators.js';
 import { nodeProcess } from '../platform.js';
 import { type InContext, withContext } from '../values/context.js';
 import { enterTable, internTable } from '../values/intern-table.js';
+import type { Turn } from './turns.js';
 
 /** When to stop, even in the middle of an evaluation. */
 export interface TimeLimit {
@@ -83,7 +84,7 @@ const sliceMs = 40;
 
 /** Calls `step` until it returns a result or is cancelled, yielding to the event loop between time slices. */
 export async function runTimeSliced<Result>(
-  options: StopConditions,
+  options: StopConditions & { readonly turn?: Turn | undefined },
   inContext: InContext,
   step: () => Result | undefined,
   afterSlice?: () => void,
@@ -91,7 +92,7 @@ export async function runTimeSliced<Result>(
   const work = (): Result | undefined => {
     const end = performance.now() + sliceMs;
     let result = step();
-    while (result === undefined && performance.now() < end) result = step();
+    while (result === undefined && options.turn?.isOver !== true && performance.now() < end) result = step();
     return result;
   };
   for (;;) {
@@ -103,5 +104,6 @@ export async function runTimeSliced<Result>(
     await new Promise((resolve) => {
       (nodeProcess === undefined ? setTimeout : setImmediate)(resolve);
     });
+    await options.turn?.pass();
   }
 }

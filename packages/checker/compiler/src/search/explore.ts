@@ -5,6 +5,7 @@ import { modelForDeltas } from '../deltas/eligibility.js';
 import { EvidencePolicy, forcedPolicy } from '../deltas/policy.js';
 import { type Engine, RestartSearch } from '../engine.js';
 import { collectWarnings, type InContext } from '../values/context.js';
+import { charged } from './beside-walks.js';
 import { BreadthFirstSearch } from './breadth-first.js';
 import { runTimeSliced, waitUntil, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
@@ -180,7 +181,9 @@ async function runSearch(
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     requireWorkers();
     const step = (): SearchEnd | undefined =>
-      adaptive && parallel ? adaptive.step(parallel) : (run.step() ?? run.limitMemory());
+      adaptive && parallel
+        ? adaptive.step(parallel)
+        : charged(options, run, () => run.step() ?? run.limitMemory());
     const end = await runTimeSliced(options, inContext, step, afterSlice);
     const finished = adaptive?.finished ?? run;
     const possible = new Map<string, boolean | string>();

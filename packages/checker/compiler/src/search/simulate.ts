@@ -10,6 +10,7 @@ import { runTimeSliced } from './deadline.js';
 import { checkAssumptions, outcomeOf, type SearchFailure } from './failure.js';
 import { type ExploredGraph, graphOfWalks } from './state-graph.js';
 import { TlcRuntime } from './tlc-runtime.js';
+import type { Turn } from './turns.js';
 import type { Ending, EngineExploreOptions } from './types.js';
 
 export interface SimulationOptions
@@ -75,7 +76,7 @@ interface Timing {
 /** The implementation of {@link simulateEngine}, and of one thread of a timed simulation. */
 export async function takeWalks(
   engine: Engine,
-  options: SimulationOptions,
+  options: SimulationOptions & { readonly turn?: Turn | undefined },
   timing?: Timing,
 ): Promise<Simulation & { readonly tlc: TlcValues }> {
   const random = timing ? wideRandom(options.seed ?? 0, 'operators') : seededGenerator(options.seed);
@@ -90,7 +91,13 @@ export async function takeWalks(
     const afterSlice = (): void => {
       if (run.stats.generated > 0) options.onProgress?.(run.stats);
     };
-    const ending = await runTimeSliced(options, inContext, () => run.step(), afterSlice);
+    const step = (): Ending | undefined => {
+      const before = run.work;
+      const result = run.step();
+      options.turn?.spend(1 + run.work - before);
+      return result;
+    };
+    const ending = await runTimeSliced(options, inContext, step, afterSlice);
     return {
       ending: ending === 'cancelled' ? { type: ending } : ending,
       ...run.stats,
@@ -98,6 +105,8 @@ export async function takeWalks(
     };
   });
 }
+
+export const defaultDepth = 100;
 
 /** Walks are passed to `onWalks` once they total this many states, which bounds the memory of a long simulation. */
 const batchStates = 20_000;
@@ -125,7 +134,7 @@ class RandomWalks {
   #batchStates = 0;
 
   constructor(engine: Engine, options: SimulationOptions, timing: Timing | undefined) {
-    const { check, seed = 0, walks = 1000, depth = 100 } = options;
+    const { check, seed = 0, walks = 1000, depth = defaultDepth } = options;
     this.#options = options;
     this.#limits = { walks, depth };
     this.#timing = timing;
@@ -140,6 +149,10 @@ class RandomWalks {
       }),
     });
     this.#stepper = new Stepper(engine, { check, random: this.#random, runtime: this.runtime });
+  }
+
+  get work(): number {
+    return this.#strategy?.work ?? 0;
   }
 
   get stats(): Omit<Simulation, 'ending'> {

@@ -39,6 +39,11 @@ export class Strategy {
     this.#work = { sampled: 0, restarted: isGuided ? 0 : Number.POSITIVE_INFINITY, uniform: 0 };
   }
 
+  /** The work of all steps so far, in the unit of `Stepper.work`. */
+  get work(): number {
+    return this.#totalWork + this.#walkWork;
+  }
+
   /** @returns the behaviour that the next walk continues, if any, and the length at which it stops */
   nextWalk({ engine }: Stepper): { readonly prefix: Int32Array[]; readonly end: number } {
     this.#work[this.#kind] += 1 + this.#walkWork;

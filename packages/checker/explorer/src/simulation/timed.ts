@@ -6,14 +6,17 @@ import {
   type SimulationOptions,
   withTimeLimit,
 } from '@synod/compiler/explore';
-import { replay, type TlcValues, wideRandom } from '@synod/compiler/internal';
+import { replay, type TlcValues, type Turn, wideRandom } from '@synod/compiler/internal';
 import { isOutOfMemory } from '@synod/tla';
 import type { LivenessResult } from '../liveness/check.js';
 import { type Counts, runTask, type Summary, type Task, type ThreadResult } from './thread.js';
 import { runInWorker } from './workers.js';
 
-type Options = SimulationOptions &
-  Pick<Task, 'check' | 'durationMs' | 'depthOption' | 'isGuided'> & { readonly threads: number };
+export type TimedOptions = SimulationOptions &
+  Pick<Task, 'check' | 'durationMs' | 'depthOption' | 'isGuided'> & {
+    readonly threads: number;
+    readonly turn?: Turn;
+  };
 
 interface TimedSimulation extends Simulation {
   readonly seed: number;
@@ -22,10 +25,10 @@ interface TimedSimulation extends Simulation {
   readonly liveness: LivenessResult | undefined;
 }
 
-/** How soon a run notices a timeout or an abort while only workers are walking. */
+/** How soon a run notices a timeout while only workers are walking. */
 const pollMs = 20;
 
-export async function simulateTimed(model: CompiledModel, options: Options): Promise<TimedSimulation> {
+export async function simulateTimed(model: CompiledModel, options: TimedOptions): Promise<TimedSimulation> {
   const tasks = tasksOf(model, options);
   const { main, summaries, counts, isMemoryFull } = await runTasks(model, tasks, options);
   const decisive =
@@ -61,11 +64,11 @@ export async function simulateTimed(model: CompiledModel, options: Options): Pro
   };
 }
 
-function tasksOf(model: CompiledModel, options: Options): readonly Task[] {
+function tasksOf(model: CompiledModel, options: TimedOptions): readonly Task[] {
   const { seed = 0, walks = Number.POSITIVE_INFINITY, depth, durationMs, check, depthOption } = options;
   const { isGuided } = options;
-  // A worker's counterexample reaches the report only through its replay.
-  const count = isGuided ? Math.min(options.threads, walks) : 1;
+  // A worker's counterexample reaches the report only through its replay. A run that is over needs no workers.
+  const count = isGuided && options.signal?.aborted !== true ? Math.min(options.threads, walks) : 1;
   const common = { depth, durationMs, isGuided, check, depthOption, unchecked: model.unchecked };
   const random = wideRandom(seed, 'threads');
   return Array.from({ length: count }, (_, index) => ({
@@ -87,7 +90,7 @@ interface Results {
 async function runTasks(
   { engine, programs }: CompiledModel,
   tasks: readonly Task[],
-  options: Options,
+  options: TimedOptions,
 ): Promise<Results> {
   const controller = new AbortController();
   const { signal } = controller;
@@ -118,6 +121,7 @@ async function runTasks(
   };
   const workers = Promise.all(tasks.slice(1).map((task, index) => startWorker(task, index + 1)));
   const timer = setInterval(poll, pollMs);
+  options.signal?.addEventListener('abort', poll);
   try {
     poll();
     const main = await runTask(engine, tasks[0] as Task, { ...options, signal, onProgress });
@@ -127,6 +131,7 @@ async function runTasks(
     return { main, summaries, counts: total(counts), isMemoryFull: errors.length > 0 };
   } finally {
     clearInterval(timer);
+    options.signal?.removeEventListener('abort', poll);
     controller.abort();
     await workers;
   }

@@ -38,7 +38,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --html <file>             write an HTML report with any counterexample [common]
 --save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay" [alone]
 --simulate                run random walks instead of an exhaustive search; can find violations in very large models, but cannot prove their absence
---duration <seconds>      with --simulate: take guided walks on all cores for this long, and pass if they find no violation
+--duration <seconds>      with --simulate: take guided walks on all cores beside an exhaustive search, for at most this long; pass if neither finds a violation
 --walks <n>               with --simulate: number of walks (default: 1000, or no limit with --duration)
 --depth <n>               with --simulate: maximum number of states per walk (default: 100)
 --seed <n>                with --simulate: random seed (default: 0)

@@ -3,7 +3,7 @@ import { formatError } from '@synod/tla';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { alternatives } from './alternatives.js';
-import { decidedChecks, mainTrace, namesBySection, perViolation, type Report } from './report.js';
+import { decidedChecks, isSampled, mainTrace, namesBySection, perViolation, type Report } from './report.js';
 import { outcomeLine } from './summary.js';
 
 /**
@@ -17,7 +17,7 @@ export function reportJson(report: Report): string {
   const { stats, unfairLoops, alwaysPossible } = result;
   const { until, seed = 0 } = flags;
   const { walks } = stats;
-  const checked = walks === undefined ? decidedChecks(conclusion) : [];
+  const checked = isSampled(result) ? [] : decidedChecks(conclusion);
   const isQuery = until !== undefined || (search.outcome.type === 'walked' && result.verdict !== 'violated');
   return conclusionJson(conclusion, {
     ...(isQuery && conclusion.verdict !== 'inconclusive' ? { verdict: 'done' } : {}),
@@ -27,7 +27,7 @@ export function reportJson(report: Report): string {
     ...causeJson(report),
     until,
     walks: walks === undefined ? undefined : { walks, seed, states: stats.states, ...stats.simulation },
-    distinct: walks === undefined ? stats.states : null,
+    distinct: walks === undefined || search.outcome.type === 'complete' ? stats.states : null,
     generated: stats.generated ?? null,
     uncounted: search.uncounted ?? [],
     ...(flags.depthFirst === true ? { depth: null, longestPath: stats.depth } : { depth: stats.depth }),

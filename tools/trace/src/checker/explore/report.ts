@@ -88,6 +88,11 @@ export function perViolation(report: Report): readonly Report[] {
   return result.violations.map((found) => ({ ...report, result: { ...result, ...found } }));
 }
 
+/** Whether the result comes from random walks, and not from the exhaustive search, which may run beside them. */
+export function isSampled({ stats }: CheckResult): boolean {
+  return stats.walks !== undefined && stats.simulation?.search?.end !== 'verdict';
+}
+
 /** The checks that passed or failed. */
 export function decidedChecks({ passed, violated }: Conclusion): readonly Check[] {
   return [...passed, ...violated];

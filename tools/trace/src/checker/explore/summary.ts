@@ -2,7 +2,7 @@ import { type Check, describeCheck, uncheckedLines } from '@synod/checklist/inte
 import { describeMemoryLimit, otherWarnings } from '@synod/explorer/internal';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
-import { countMismatch, mainTrace, namesBySection, type Report } from './report.js';
+import { countMismatch, isSampled, mainTrace, namesBySection, type Report } from './report.js';
 import { TlcFailure } from './tlc/failure.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
@@ -21,7 +21,7 @@ export function summaryText(report: Report): string {
   const skipped =
     flags.until === undefined ? result.unchecked.filter(({ status }) => status === 'skipped') : [];
   const rows: readonly (readonly [string, string])[] = [
-    walks === undefined
+    walks === undefined || !isSampled(result)
       ? [
           'states',
           `${thousands(states)} distinct, ${generatedText}, ${flags.depthFirst === true ? 'longest path' : 'depth'} ${depth}`,
@@ -79,14 +79,21 @@ function reproduction({ result, search, flags }: Report): string {
 
 function stepRows({ result: { stats } }: Report): readonly (readonly [string, string])[] {
   if (stats.simulation === undefined) return [];
-  const { steps, neverTaken, unguided } = stats.simulation;
+  const { steps, neverTaken, search, unguided } = stats.simulation;
+  if (search?.end === 'verdict')
+    return [['search', 'the exhaustive search beside the walks decided the run']];
   const actions = neverTaken.length === 0 ? '' : `; actions never taken: ${neverTaken.join(', ')}`;
   const rows: [string, string][] = [['steps', `${thousands(steps)}${actions}`]];
+  if (search !== undefined && search.depth > 0) {
+    const limit = { depth: '; it reached --depth', memory: '; it reached its share of memory', stopped: '' };
+    const extent = `safety checked on every behaviour of up to ${search.depth} states`;
+    rows.push(['search', `${thousands(search.states)} distinct states, ${extent}${limit[search.end]}`]);
+  }
   if (unguided !== undefined) {
-    const { operator, file, line } = unguided;
+    const { operator, place } = unguided;
     rows.push([
       'unguided',
-      `${operator} (${file}, line ${line}) rules out guidance, threads and the exhaustive search`,
+      `${operator} (${place.file}, line ${place.line}) rules out guidance, threads and the exhaustive search`,
     ]);
   }
   return rows;
@@ -94,7 +101,7 @@ function stepRows({ result: { stats } }: Report): readonly (readonly [string, st
 
 /** What a folder check, which prints no summary of a model that passed, says about a simulation with a duration. */
 export function simulationNotes(report: Report): readonly string[] {
-  return stepRows(report).map(([label, text]) =>
+  return (isSampled(report.result) ? stepRows(report) : []).map(([label, text]) =>
     label === 'steps' ? `${label}: ${text}; reproduce with ${reproduction(report)}` : `${label}: ${text}`,
   );
 }
@@ -102,10 +109,9 @@ export function simulationNotes(report: Report): readonly string[] {
 /** The checks that failed, and those that passed or, in a simulation, did not fail. */
 function checkRows({ conclusion, result }: Report): readonly (readonly [string, string])[] {
   const violated = checkedText(conclusion.violated);
-  const [label, others] =
-    result.stats.walks === undefined
-      ? ['checked', checkedText(conclusion.passed)]
-      : ['sampled', checkedText(result.unchecked.filter(({ status }) => status === 'partial'))];
+  const [label, others] = !isSampled(result)
+    ? ['checked', checkedText(conclusion.passed)]
+    : ['sampled', checkedText(result.unchecked.filter(({ status }) => status === 'partial'))];
   if (violated === '') return [[label, others || 'nothing']];
   return [['violated', violated], ...(others === '' ? [] : [[label, others] as const])];
 }
@@ -169,7 +175,7 @@ export function outcomeText(report: Report): string {
     return `inconclusive: ${result.error instanceof TlcFailure ? 'TLC gave no usable result' : 'evaluation error'}`;
   if (search.outcome.type === 'reached')
     return `inconclusive: found a state where ${until} is TRUE${undecidedText(report)}`;
-  if (flags.simulate === true)
+  if (isSampled(result))
     return until === undefined
       ? `no violation found on random walks; the search was not exhaustive${undecidedText(report)}`
       : `inconclusive: no random walk reached a state where ${until} is TRUE`;
