@@ -52,7 +52,18 @@ export const bugs: readonly Bug[] = [
   { ...specula('braft'), edits: [['MC.cfg', 'PendingPersistStateInv', '']] },
   { ...specula('dragonboat'), edits: [['MC.cfg', 'PendingConfigChangeConsistency', '']] },
   { ...specula('cometbft'), cfg: 'MC_ve' },
-  { id: 'pbft', folder: 'pbft-tlaplus', module: 'MCpbft' },
+  // These bugs are not planted: the models have them, or have a constant that selects them.
+  { ...specula('braft'), id: 'real-braft', cfg: 'MC-bug1' },
+  { ...specula('substrate'), id: 'real-substrate', module: 'MC_mc4' },
+  {
+    id: 'real-fsync',
+    folder: 'raft-tlaplus/specifications/raft-and-fsync',
+    module: 'RaftFsync',
+    edits: [
+      ['RaftFsync.cfg', 'MaxRestarts = 0', 'MaxRestarts = 1'],
+      ['RaftFsync.cfg', 'FollowerFsyncBeforeReply = TRUE', 'FollowerFsyncBeforeReply = FALSE'],
+    ],
+  },
   // The search was not tuned on the following models.
   {
     id: 'unseen-kraft',

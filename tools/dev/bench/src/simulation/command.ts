@@ -11,7 +11,7 @@ import { markdownTable } from '../output/tables.js';
 import { type Attempt, attempt, costText } from './attempt.js';
 import { type Bug, bugs, plantBug } from './bugs.js';
 
-const searches = ['tlc', 'uniform', 'guided'] as const;
+const searches = ['tlc', 'uniform', 'guided', 'exhaustive'] as const;
 type Search = (typeof searches)[number];
 
 interface SimulateOptions {
@@ -62,7 +62,7 @@ async function timeBugs(root: string, dir: string, options: SimulateOptions): Pr
   console.log(`${machineText(currentMachine())}\n\n${table}`);
 }
 
-/** Every search has one thread, a depth of 100, no deadlock check, and no end of its own. */
+/** Every search has one thread and no deadlock check. Walks have a depth of 100, and no end of their own. */
 async function commandLine(search: Search, bug: Bug, seed: number, clone: string): Promise<string[]> {
   const [module, cfg] = [`${bug.module}.tla`, `${bug.cfg ?? bug.module}.cfg`];
   if (search === 'tlc') {
@@ -71,7 +71,8 @@ async function commandLine(search: Search, bug: Bug, seed: number, clone: string
     return [java, '-XX:+UseParallelGC', '-cp', jar, 'tlc2.TLC', ...flags.split(' '), module];
   }
   const limit = search === 'guided' ? '--duration 86400 --workers 1' : '--walks 999999999';
-  const flags = `--cfg ${cfg} --simulate ${limit} --no-deadlock --seed ${seed} --json`;
+  const mode = search === 'exhaustive' ? '--workers 1' : `--simulate ${limit} --seed ${seed}`;
+  const flags = `--cfg ${cfg} ${mode} --no-deadlock --json`;
   const program = resolve(clone, 'tools/trace/dist/bundle/main.js');
   return [process.execPath, program, 'explore', module, ...flags.split(' ')];
 }
