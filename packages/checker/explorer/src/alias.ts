@@ -11,11 +11,15 @@ export function withAliases(
 ): readonly TraceStep[] {
   const { alias } = config;
   if (alias === undefined) return steps;
-  const spec = evaluator(modules, root, config.constants, config);
-  return steps.map((step, index) => ({
-    ...step,
-    alias: evaluateAlias(spec, alias, step.state, (steps[index + 1] ?? steps[loopStart] ?? step).state),
-  }));
+  let level = 0;
+  const tlcGet = (name: string): number | undefined => (name === 'level' ? level : undefined);
+  const run = { distinct: 0, depth: 0, generated: undefined, seconds: 0, print: () => undefined, tlcGet };
+  const spec = evaluator(modules, root, config.constants, config, run);
+  return steps.map((step, index) => {
+    level = index + 1;
+    const next = steps[index + 1] ?? steps[loopStart] ?? step;
+    return { ...step, alias: evaluateAlias(spec, alias, step.state, next.state) };
+  });
 }
 
 function evaluateAlias(spec: Evaluator, alias: string, state: State, next: State): Alias {

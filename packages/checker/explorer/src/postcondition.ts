@@ -42,7 +42,8 @@ export function checkPostconditions(
     seconds: durationMs / 1000,
     ...(tlc && {
       registers: tlc.registers,
-      tlcGet: (name: string) => (name === 'level' ? 0 : tlc.tlcGet?.(name)),
+      // After a simulation, TLC's diameter is 0, which says nothing about the model.
+      tlcGet: (name: string) => (name === 'level' ? 0 : name === 'diameter' ? undefined : tlc.tlcGet?.(name)),
     }),
   };
   const results: PostconditionResult[] = [];

@@ -2,15 +2,19 @@ import { type CheckModelOptions, type CheckResult, checkModel } from '@synod/exp
 import { describe, expect, it } from 'vitest';
 import { writeModel } from './write-model.js';
 
-describe.each([undefined, 1e9])('a simulation with the duration %s', (durationMs) => {
-  function simulate(text: string, cfg: string, options: CheckModelOptions = {}): Promise<CheckResult> {
+function simulator(durationMs: number | undefined) {
+  return (text: string, cfg: string, options: CheckModelOptions = {}): Promise<CheckResult> => {
     const M = `---- MODULE M ----\nEXTENDS Integers, TLC\nVARIABLE x\nInit == x = 0\n${text}\n====`;
     return checkModel(writeModel('M', { M }, `INIT Init NEXT Next ${cfg}`), {
       ...options,
       workers: durationMs && 1,
       simulate: { durationMs, walks: 3, depth: 30, ...options.simulate },
     });
-  }
+  };
+}
+
+describe.each([undefined, 1e9])('a simulation with the duration %s', (durationMs) => {
+  const simulate = simulator(durationMs);
 
   it('goes on after a step that changes nothing by chance', async () => {
     const lossy = "Next == x' = IF RandomElement(1..2) = 1 /\\ x < 25 THEN x + 1 ELSE x\n";
@@ -57,19 +61,28 @@ Q == TLCGet("stats").traces < 3`;
       simulate(`${count}C == TLCSet(1, x)\nDone == ${condition}`, 'CONSTRAINT C POSTCONDITION Done');
     expect(isClean(await run('TLCGet(1) = 29 /\\ TLCGet("stats").traces = 3'))).toBe(true);
     expect((await run('TLCGet(1) = 30')).violation).toEqual({ kind: 'postcondition', name: 'Done' });
-    expect((await run('TLCGet("distinct") > 0')).reason).toBe('undecided');
+    for (const name of ['distinct', 'diameter'])
+      expect((await run(`TLCGet("${name}") > 0`)).reason).toBe('undecided');
   });
 
-  it.runIf(durationMs).each([
-    ["Next == x' = RandomElement({1, 2})", '', 'RandomElement'],
-    ["Next == x' = 1 - x /\\ PrintT(x) /\\ TLCSet(1, x)", '', 'TLCSet'],
-    ['ASSUME TLCGet("config").mode = "simulate"\nNext == x\' = 1 - x', '', 'TLCGet'],
-    ['Done == TLCGet("stats").traces = 3\nNext == x\' = 1 - x', 'POSTCONDITION Done', 'TLCGet'],
-    ["Next == x' = 1 - x /\\ PrintT(x)", '', undefined],
-  ])('names the operator that turns guidance off: %s', async (text, cfg, operator) => {
-    const { verdict, stats } = await simulate(text, cfg);
-    expect(verdict).toBe('holds');
-    const unguided = stats.simulation?.unguided;
-    expect([unguided?.operator, unguided?.place.line]).toEqual([operator, operator && 5]);
+  it('gives an ALIAS the position of each state in the counterexample', async () => {
+    const text = `${count}P == x < 2\nShown == [level |-> TLCGet("level")]`;
+    const { counterexample } = await simulate(text, 'INVARIANT P ALIAS Shown');
+    expect(counterexample?.steps.map(({ alias }) => alias)).toEqual(
+      [1, 2, 3].map((level) => ({ state: { level } })),
+    );
   });
+});
+
+it.each([
+  ["Next == x' = RandomElement({1, 2})", '', 'RandomElement'],
+  ["Next == x' = 1 - x /\\ PrintT(x) /\\ TLCSet(1, x)", '', 'TLCSet'],
+  ['ASSUME TLCGet("config").mode = "simulate"\nNext == x\' = 1 - x', '', 'TLCGet'],
+  ['Done == TLCGet("stats").traces = 3\nNext == x\' = 1 - x', 'POSTCONDITION Done', 'TLCGet'],
+  ["Next == x' = 1 - x /\\ PrintT(x)", '', undefined],
+])('names the operator that turns guidance off: %s', async (text, cfg, operator) => {
+  const { verdict, stats } = await simulator(1e9)(text, cfg);
+  expect(verdict).toBe('holds');
+  const unguided = stats.simulation?.unguided;
+  expect([unguided?.operator, unguided?.place.line]).toEqual([operator, operator && 5]);
 });

@@ -66,7 +66,7 @@ export interface FinishedRun extends Pick<EngineExploration, 'distinct' | 'depth
   readonly seconds: number;
   /** The registers that `TLCSet` wrote during the search. */
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
-  /** After a simulation: the values of `TLCGet`, in place of those of a search. */
+  /** The values of `TLCGet`, in place of those of a search. */
   readonly tlcGet?: ((name: string) => TlaValue | undefined) | undefined;
   /** Computes the value of `TLCExt!CounterExample`. */
   readonly counterexample?: (() => TlaValue) | undefined;
