@@ -1,6 +1,11 @@
 // Turns a path of raw states into a trace: names its actions, applies ALIAS and finds the false conditions.
 import { type Conjunct, compileModel, type PathState } from '@synod/compiler';
-import { explainDeadlock, innermostConjuncts, ViolationExplainer } from '@synod/compiler/internal';
+import {
+  explainDeadlock,
+  innermostConjuncts,
+  ViolationExplainer,
+  withContext,
+} from '@synod/compiler/internal';
 import { key } from '@synod/tla';
 import { withAliases } from './alias.js';
 import { type BestEffort, bestEffort } from './best-effort.js';
@@ -116,8 +121,12 @@ function labelSteps(
     attempt(() => {
       // The search runs without action labels because that is faster, so compile the model again with them.
       const { engine } = compileModel({ modules, root, config, labels: true });
-      for (const [index, values] of path.slice(1).entries())
-        actions.push(findAction(engine, path[index] as PathState, values)?.key);
+      for (const [index, values] of path.slice(1).entries()) {
+        const tlcGet = (name: string): number | undefined => (name === 'level' ? index + 1 : undefined);
+        actions.push(
+          withContext({ tlcGet }, () => findAction(engine, path[index] as PathState, values))?.key,
+        );
+      }
     });
   return path.map((values, index) => ({ action: actions[index], state: toState(model, values) }));
 }

@@ -235,6 +235,6 @@ export function hasTemporalProperties(model: CompiledModel): boolean {
   return model.unchecked.length > 0;
 }
 
-function isReduced({ engine }: CompiledModel): boolean {
+export function isReduced({ engine }: CompiledModel): boolean {
   return engine.view !== undefined || engine.representative !== undefined;
 }

@@ -93,6 +93,42 @@ it('lets the walks find what an unsound view hides from the search', async () =>
   expect(await run(9)).toMatchObject({ verdict: 'holds', stats: { states: 2, walks: 5 } });
 });
 
+it('lets the walks find what a symmetry hides although nothing puts it in doubt', async () => {
+  const run = (allowed: string): Promise<CheckResult> => {
+    const text = String.raw`CONSTANT N
+VARIABLES s, first, pick
+Init == s = {} /\ first = {} /\ pick = {}
+Add(n) == s' = s \cup {n} /\ first' = (IF s = {} THEN {n} ELSE first) /\ UNCHANGED pick
+Pick == s # {} /\ pick' = {CHOOSE n \in s : TRUE} /\ UNCHANGED <<s, first>>
+Next == Pick \/ \E n \in N \ s : Add(n)
+Sym == Permutations(N)
+P == pick \subseteq ${allowed}`;
+    return timed(model(text, 'INIT Init NEXT Next SYMMETRY Sym INVARIANT P CONSTANT N = {a, b, c}'));
+  };
+  expect((await run('first')).verdict).toBe('violated');
+  expect(await run('s')).toMatchObject({
+    verdict: 'holds',
+    stats: { simulation: { search: { end: 'verdict' } } },
+  });
+});
+
+it('is inconclusive if the walks are stopped while they test a doubtful view', async () => {
+  const text =
+    "VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = 1 - x /\\ y' = (y + 1) % 9\nP == y < 9\nV == x";
+  const controller = new AbortController();
+  const options = { workers: 1, simulate: { durationMs: 1e9 }, signal: controller.signal };
+  const result = await checkModel(model(text, 'INIT Init NEXT Next INVARIANT P VIEW V'), {
+    ...options,
+    onProgress: () => controller.abort(),
+  });
+  expect(result.verdict).toBe('inconclusive');
+});
+
+it('is inconclusive without an initial state', async () => {
+  const spec = model("VARIABLE x\nInit == x \\in {}\nNext == x' = x", 'INIT Init NEXT Next');
+  expect((await timed(spec)).verdict).toBe('inconclusive');
+});
+
 it('leaves liveness to the walks if the graph without the view is infinite', async () => {
   const run = (goal: number): Promise<CheckResult> => {
     const text = String.raw`VARIABLES x, n

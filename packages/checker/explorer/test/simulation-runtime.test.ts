@@ -5,7 +5,7 @@ import { writeModel } from './write-model.js';
 function simulator(durationMs: number | undefined) {
   return (text: string, cfg: string, options: CheckModelOptions = {}): Promise<CheckResult> => {
     const M = `---- MODULE M ----\nEXTENDS Integers, TLC\nVARIABLE x\nInit == x = 0\n${text}\n====`;
-    return checkModel(writeModel('M', { M }, `INIT Init NEXT Next ${cfg}`), {
+    return checkModel(writeModel('M', { M }, cfg.startsWith('SPEC') ? cfg : `INIT Init NEXT Next ${cfg}`), {
       ...options,
       workers: durationMs && 1,
       simulate: { durationMs, walks: 3, depth: 30, ...options.simulate },
@@ -22,6 +22,14 @@ describe.each([undefined, 1e9])('a simulation with the duration %s', (durationMs
     expect(found.counterexample?.steps).toHaveLength(26);
     const twin = await simulate(`${lossy}P == x < 26`, 'INVARIANT P');
     expect([twin.violation, twin.stats.states]).toEqual([undefined, 3 * 26]);
+  });
+
+  it('goes on after a step that a register makes stutter', async () => {
+    const text = String.raw`ASSUME TLCSet(1, 0)
+Next == TLCSet(1, TLCGet(1) + 1) /\ x' = IF TLCGet(1) % 3 = 0 /\ x < 6 THEN x + 1 ELSE x
+`;
+    expect((await simulate(`${text}P == x < 6`, 'INVARIANT P')).verdict).toBe('violated');
+    expect((await simulate(`${text}P == x < 7`, 'INVARIANT P')).violation).toBeUndefined();
   });
 
   it('ends a walk at a step that can only stutter', async () => {
@@ -46,6 +54,24 @@ Q == TLCGet("stats").traces < 3`;
     const waiting = 'Next == x\' = IF TLCGet("level") < 9 THEN x ELSE 1\nP == x = 0';
     expect((await simulate(waiting, 'INVARIANT P')).counterexample?.steps).toHaveLength(10);
     expect(isClean(await simulate(waiting, 'INVARIANT P', { simulate: { depth: 9 } }))).toBe(true);
+  });
+
+  it.each([
+    String.raw`(TLCGet("level") < 4 /\ x < 5 /\ x' = x + 1) \/ (x = 0 /\ x' = 5)`,
+    `x' = IF TLCGet("level") > 3 THEN 5 ELSE x`,
+  ])('leaves liveness undecided if the fairness reads the level: %s', async (next) => {
+    const text = `Next == ${next}\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nP == <>(x = 5)`;
+    const result = await simulate(text, 'SPECIFICATION Spec PROPERTY P CHECK_DEADLOCK FALSE');
+    expect([result.verdict, result.unchecked.find(({ name }) => name === 'P')]).toMatchObject([
+      'inconclusive',
+      { status: 'undecided', reason: expect.stringContaining('TLCGet("level")') },
+    ]);
+  });
+
+  it('names the steps of an action that reads the level', async () => {
+    const text = 'Go == x\' = TLCGet("level")\nNext == Go\nP == x < 2';
+    const { counterexample } = await simulate(text, 'INVARIANT P');
+    expect(counterexample?.steps.map(({ action }) => action)).toEqual([undefined, 'Go', 'Go']);
   });
 
   it('ends at an exit, even if the next successor takes it back', async () => {
@@ -80,6 +106,7 @@ it.each([
   ['ASSUME TLCGet("config").mode = "simulate"\nNext == x\' = 1 - x', '', 'TLCGet'],
   ['Done == TLCGet("stats").traces = 3\nNext == x\' = 1 - x', 'POSTCONDITION Done', 'TLCGet'],
   ["Next == x' = 1 - x /\\ PrintT(x)", '', undefined],
+  ['ASSUME TLCGet("-Dtlc2.tool.impl.Tool.cdot") = "true"\nNext == x\' = 1 - x', '', undefined],
 ])('names the operator that turns guidance off: %s', async (text, cfg, operator) => {
   const { verdict, stats } = await simulator(1e9)(text, cfg);
   expect(verdict).toBe('holds');

@@ -137,6 +137,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
     },
   },
   '`-simulate -workers auto`, stopped after a while': {
+    files: huge,
     prints: new RegExp(`no violation found on random walks.*engine +${availableParallelism()} thread`, 's'),
   },
   '`-difftrace`': { files: violated, status: 1, prints: /2\. Arrive\n +\/\\ n' = 1\n +3\. / },

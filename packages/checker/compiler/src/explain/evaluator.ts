@@ -24,7 +24,7 @@ import type { Overrides } from '../resolve/override.js';
 import { callOf, type Scope, unknownName } from '../resolve/scope.js';
 import { tlcGetValues } from '../search/tlc-runtime.js';
 import type { EngineExploration } from '../search/types.js';
-import { type InContext, withContext } from '../values/context.js';
+import { type EvaluationContext, type InContext, withContext } from '../values/context.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
@@ -66,8 +66,6 @@ export interface FinishedRun extends Pick<EngineExploration, 'distinct' | 'depth
   readonly seconds: number;
   /** The registers that `TLCSet` wrote during the search. */
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
-  /** The values of `TLCGet`, in place of those of a search. */
-  readonly tlcGet?: ((name: string) => TlaValue | undefined) | undefined;
   /** Computes the value of `TLCExt!CounterExample`. */
   readonly counterexample?: (() => TlaValue) | undefined;
   /** Receives the output of `Print` and `PrintT`. */
@@ -378,8 +376,11 @@ function withLocation<Result>(span: Span, evaluate: () => Result): Result {
 
 /**
  * Returns a function that runs `work` with the `TLCGet` values and the `print` callback of the finished search, if any.
+ * Synod's own callers may give those values as `tlcGet`.
  */
-function finishedRunContext(run?: FinishedRun): <Result>(work: () => Result) => Result {
+function finishedRunContext(
+  run?: FinishedRun & Pick<EvaluationContext, 'tlcGet'>,
+): <Result>(work: () => Result) => Result {
   const { generated, distinct = 0, depth = 0, seconds = 0 } = run ?? {};
   const generatedField = generated === undefined ? {} : { generated };
   const diameter = run?.isDiameterUnknown === true ? {} : { diameter: depth };

@@ -1,6 +1,11 @@
 import { randomNumbers } from '@synod/spec';
 import type { Engine } from '../engine.js';
-import { collectWarnings, type EvaluationContext, evaluationContext } from '../values/context.js';
+import {
+  collectWarnings,
+  type EvaluationContext,
+  evaluationContext,
+  withContext,
+} from '../values/context.js';
 import { drawCount, seededGenerator } from '../values/random.js';
 import { Renewal } from '../walks/renewal.js';
 import { Stepper } from '../walks/stepper.js';
@@ -124,7 +129,7 @@ class RandomWalks {
   #steps = 0;
   /** The length at which the current walk ends. */
   #end = 0;
-  /** How often the last state of the walk has stuttered by chance. */
+  /** How often the last state of the walk has been tried again. */
   #retries = 0;
   #stepper: Stepper;
   #renewal: Renewal | undefined;
@@ -183,9 +188,11 @@ class RandomWalks {
     const failure = this.#strategy ? this.#strategy.step(stepper, last) : stepper.step(last);
     if (failure !== undefined) return this.#outcome(failure);
     if (stepper.chosen === undefined) {
-      // The next draw in the same state can differ. TLC, which counts stuttering steps, gives up no later.
-      const isChance = stepper.stutters > stutters && drawCount > draws;
-      return isChance && ++this.#retries < this.#limits.depth ? undefined : this.#endWalk();
+      // The next draw or register in the same state can differ. TLC, which counts stuttering steps, gives up no later.
+      const mayDiffer = drawCount > draws || this.runtime.context.registers.size > 0;
+      return mayDiffer && stepper.stutters > stutters && ++this.#retries < this.#limits.depth
+        ? undefined
+        : this.#endWalk();
     }
     this.#steps++;
     this.#append(stepper.chosen);
@@ -250,7 +257,10 @@ class RandomWalks {
     const graph = graphOfWalks(unreduced, this.#batch);
     this.#batch = [];
     this.#batchStates = 0;
-    return onWalks(graph) ? undefined : { type: 'walked' };
+    // A state of the graph has no level, so a temporal formula that reads one must stay undecided.
+    const tlcGet: TlcValues['tlcGet'] = (name) =>
+      name === 'config' ? this.runtime.context.tlcGet?.(name) : undefined;
+    return withContext({ tlcGet }, () => onWalks(graph)) ? undefined : { type: 'walked' };
   }
 
   #renew(renewal: Renewal): void {

@@ -3,7 +3,7 @@ import type { CompiledModel } from '../compile.js';
 import { isNondeterministic } from '../ir/analysis.js';
 import type { Formula } from '../ir/formula.js';
 import { reachableFormulas, usedBuiltins } from '../ir/used-formulas.js';
-import { bodyNamed } from '../lower/tlc-get.js';
+import { bodyNamed, isTlcGet } from '../lower/tlc-get.js';
 
 /**
  * An operator that makes the outcome depend on more than the states. Without one, a walk can be restarted, shortened or
@@ -19,7 +19,7 @@ export function findImpurity(
       (part) => part.op === 'builtin',
     );
   const inGoal = builtinsOf(until === undefined ? [] : [until]);
-  const builtins = [...usedBuiltins(lowered), ...inGoal];
+  const builtins = [...usedBuiltins(lowered), ...inGoal].filter((part) => !readsSystemProperty(part));
   // The effects of a constant or an assumption are the same in every thread, unless it asks about the run.
   const hasEffects = engine.hasEffects === true || inGoal.some(isEffect);
   return (
@@ -31,6 +31,11 @@ export function findImpurity(
 
 function isEffect({ name }: Formula<'builtin'>): boolean {
   return operations.get(name)?.hasEffects === true && !name.startsWith('Print');
+}
+
+/** A module that uses `\cdot` reads the JVM's property that enables it in TLC. That value is a constant. */
+function readsSystemProperty(part: Formula): boolean {
+  return isTlcGet(part, ['-Dtlc2.tool.impl.Tool.cdot']);
 }
 
 /** Whether it may be a `TLCGet` of something other than a numbered register. */

@@ -3,7 +3,7 @@ import { defaultDepth, heapOf, machineMemory, newEngine, Turn } from '@synod/com
 import { unsoundReductions } from '../doubts.js';
 import type { Job } from '../job.js';
 import type { SearchBesideWalks } from '../result.js';
-import type { Search, SearchLimits } from '../search.js';
+import { isReduced, type Search, type SearchLimits } from '../search.js';
 
 interface Sides {
   readonly threads: number;
@@ -17,17 +17,27 @@ const maxThreadShare = 0.8;
 const maxBytes = 128 * 2 ** 20;
 const maxMemoryShare = 1 / 16;
 
+/** The work of the walks after a complete search of a reduced model, in the unit of `Turn`: some 10,000 steps. */
+const workAfterReduction = 200_000;
+
 export async function searchAndWalk(job: Job, { threads, explore, walk }: Sides): Promise<Search> {
-  const [searchTurn, walkTurn] = Turn.pair(Math.min(searchShare * threads, maxThreadShare));
+  const share = Math.min(searchShare * threads, maxThreadShare);
+  const [searchTurn, walkTurn] = Turn.pair(share);
   const controller = new AbortController();
   const { signal } = controller;
   const abort = (): void => controller.abort();
   const searching = async (): Promise<Searched> => {
     try {
       const searched = await searchWithinLimits(job, explore, signal, searchTurn);
-      // The walks apply no reduction, so they can still find what a doubtful one hides.
       const { result } = searched;
-      if (result !== undefined && (hasFinding(result) || unsoundReductions(job).length === 0)) abort();
+      if (result === undefined) return searched;
+      // The walks apply no reduction, so they can still find what an unsound one hides.
+      if (!hasFinding(result) && isReduced(job.model)) {
+        if (unsoundReductions(job).length > 0) return searched;
+        searchTurn.spend((workAfterReduction * share) / (1 - share));
+        await searchTurn.pass();
+      }
+      controller.abort('decided');
       return searched;
     } catch (error) {
       abort();
@@ -52,7 +62,8 @@ export async function searchAndWalk(job: Job, { threads, explore, walk }: Sides)
   job.options.signal?.removeEventListener('abort', abort);
   const [walked, { result, report }] = await Promise.all(sides);
   const timed = walked.timed as NonNullable<Search['timed']>;
-  if (result === undefined || (!hasFinding(result) && hasFinding(walked)))
+  const isCutShort = signal.reason !== 'decided' && walked.ending.type !== 'walked';
+  if (result === undefined || (!hasFinding(result) && (hasFinding(walked) || isCutShort)))
     return { ...walked, timed: { ...timed, search: report } };
   return {
     ...result,
@@ -96,7 +107,8 @@ async function searchWithinLimits(
   // A complete search lacks its graph if the unreduced one was too large.
   const isTooLarge = stop.aborted ? stop.reason === 'memory' : type === 'memory' || !isComplete;
   const end = type === 'limit' ? 'depth' : isTooLarge ? 'memory' : 'stopped';
-  const result = isComplete || hasFinding(found) ? found : undefined;
+  // A simulation without initial states is inconclusive, whereas a search passes with a waiver.
+  const result = (isComplete && found.distinct > 0) || hasFinding(found) ? found : undefined;
   return { result, report: { states: found.distinct, depth: found.depth, end } };
 }
 

@@ -77,16 +77,19 @@ function reproduction({ result, search, flags }: Report): string {
   return Array.from(seeds, (seed) => `--seed ${seed} --workers ${isFound ? 1 : workers}`).join(' and ');
 }
 
-function stepRows({ result: { stats } }: Report): readonly (readonly [string, string])[] {
+function stepRows({ result, source: { config } }: Report): readonly (readonly [string, string])[] {
+  const { stats } = result;
   if (stats.simulation === undefined) return [];
   const { steps, neverTaken, search, unguided } = stats.simulation;
   if (search?.end === 'verdict')
     return [['search', 'the exhaustive search beside the walks decided the run']];
   const actions = neverTaken.length === 0 ? '' : `; actions never taken: ${neverTaken.join(', ')}`;
   const rows: [string, string][] = [['steps', `${thousands(steps)}${actions}`]];
-  if (search !== undefined && search.depth > 0) {
+  if (search !== undefined && search.depth > 0 && result.verdict !== 'violated') {
     const limit = { depth: '; it reached --depth', memory: '; it reached its share of memory', stopped: '' };
-    const extent = `safety checked on every behaviour of up to ${search.depth} states`;
+    const isReduced = (config.view ?? config.symmetry ?? result.symmetry) !== undefined;
+    const premise = isReduced ? ', if the VIEW or SYMMETRY is sound' : '';
+    const extent = `invariants and action properties hold on every behaviour of up to ${search.depth} states${premise}`;
     rows.push(['search', `${thousands(search.states)} distinct states, ${extent}${limit[search.end]}`]);
   }
   if (unguided !== undefined) {
