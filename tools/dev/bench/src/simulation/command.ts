@@ -11,7 +11,7 @@ import { markdownTable } from '../output/tables.js';
 import { type Attempt, attempt, costText } from './attempt.js';
 import { type Bug, bugs, plantBug } from './bugs.js';
 
-const searches = ['tlc', 'uniform', 'guided', 'exhaustive'] as const;
+const searches = ['tlc', 'uniform', 'guided', 'exhaustive', 'baseline'] as const;
 type Search = (typeof searches)[number];
 
 interface SimulateOptions {
@@ -28,8 +28,12 @@ export function simulateCommand(root: string): Command {
     .description('Measure the CPU seconds that a simulation needs per bug found, beside TLC (Linux).')
     .argument('<dir>', 'directory with the clones that the README lists')
     .option('--only <text...>', 'time only the bugs whose name contains one of these strings')
-    .addOption(new Option('--search <name...>', 'the searches to time').choices(searches).default(searches))
-    .option('--baseline <clone>', 'take the uniform walks with this built clone')
+    .addOption(
+      new Option('--search <name...>', 'the searches to time')
+        .choices(searches)
+        .default(searches.slice(0, -1)),
+    )
+    .option('--baseline <clone>', 'the built clone whose --duration the search "baseline" times')
     .option('--seeds <n>', 'runs per bug and search', parseCount, 5)
     .option('--cap <seconds>', 'CPU time after which a run is a miss', parseCount, 10)
     .exitOverride()
@@ -47,7 +51,7 @@ async function timeBugs(root: string, dir: string, options: SimulateOptions): Pr
       await plantBug(bug, bug.folder === undefined ? join(root, 'specs') : join(dir, bug.folder), cwd);
       for (let seed = 1; seed <= seeds; seed++)
         for (const search of options.search) {
-          const command = await commandLine(search, bug, seed, search === 'uniform' ? baseline : root);
+          const command = await commandLine(search, bug, seed, search === 'baseline' ? baseline : root);
           const result = await attempt(command, { cwd, capSeconds: cap, signal });
           const outcome = `${result.cpuSeconds.toFixed(2)} s, ${result.finding ?? 'miss'}`;
           logProgress(`${bug.id}, ${search}, seed ${seed}: ${outcome}`);
@@ -70,7 +74,7 @@ async function commandLine(search: Search, bug: Bug, seed: number, clone: string
     const flags = `-simulate -depth 100 -deadlock -workers 1 -seed ${seed} -metadir states${seed} -config ${cfg}`;
     return [java, '-XX:+UseParallelGC', '-cp', jar, 'tlc2.TLC', ...flags.split(' '), module];
   }
-  const limit = search === 'guided' ? '--duration 86400 --workers 1' : '--walks 999999999';
+  const limit = search === 'uniform' ? '--walks 999999999' : '--duration 86400 --workers 1';
   const mode = search === 'exhaustive' ? '--workers 1' : `--simulate ${limit} --seed ${seed}`;
   const flags = `--cfg ${cfg} ${mode} --no-deadlock --json`;
   const program = resolve(clone, 'tools/trace/dist/bundle/main.js');

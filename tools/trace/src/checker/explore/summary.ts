@@ -81,13 +81,16 @@ function stepRows({ result, source: { config } }: Report): readonly (readonly [s
   const { stats } = result;
   if (stats.simulation === undefined) return [];
   const { steps, neverTaken, search, unguided } = stats.simulation;
-  if (search?.end === 'verdict')
-    return [['search', 'the exhaustive search beside the walks decided the run']];
+  const isReduced = (config.view ?? config.symmetry ?? result.symmetry) !== undefined;
+  if (search?.end === 'verdict') {
+    const after = `, after the walks took ${thousands(steps)} steps to look for what the VIEW or SYMMETRY hides`;
+    const hasTested = isReduced && result.verdict === 'holds';
+    return [['search', `the exhaustive search beside the walks decided the run${hasTested ? after : ''}`]];
+  }
   const actions = neverTaken.length === 0 ? '' : `; actions never taken: ${neverTaken.join(', ')}`;
   const rows: [string, string][] = [['steps', `${thousands(steps)}${actions}`]];
   if (search !== undefined && search.depth > 0 && result.verdict !== 'violated') {
     const limit = { depth: '; it reached --depth', memory: '; it reached its share of memory', stopped: '' };
-    const isReduced = (config.view ?? config.symmetry ?? result.symmetry) !== undefined;
     const premise = isReduced ? ', if the VIEW or SYMMETRY is sound' : '';
     const extent = `invariants and action properties hold on every behaviour of up to ${search.depth} states${premise}`;
     rows.push(['search', `${thousands(search.states)} distinct states, ${extent}${limit[search.end]}`]);
