@@ -18,8 +18,8 @@ export function workflowCommand(
   message: string,
   root: string,
 ): string {
-  // Standard input cannot be annotated.
-  const isFile = file !== undefined && file !== '-' && file !== standardInput;
+  // Neither standard input nor the root can be annotated.
+  const isFile = file !== undefined && file !== '-' && file !== standardInput && resolve(file) !== root;
   const properties = [
     ...(isFile ? [`file=${escapeProperty(relativeToRoot(file, root))}`] : []),
     ...(isFile && line !== undefined ? [`line=${line}`] : []),

@@ -46,7 +46,8 @@ function withoutCommands(text: string): string {
 }
 
 export function caseAnnotations(command: string, cases: readonly JunitCase[]): readonly string[] {
-  return cases.flatMap(({ place = {}, failure, error }) => {
+  return cases.flatMap(({ place = {}, name, failure, error, skipped }) => {
+    if (skipped !== undefined) return [workflowCommand('warning', place, name, skipped, workspace())];
     const text = failure?.text ?? error;
     const title = `synod ${command}: ${failure === undefined ? 'inconclusive' : 'failed'}`;
     return text === undefined ? [] : [workflowCommand('error', place, title, text, workspace())];
