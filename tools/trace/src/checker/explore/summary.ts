@@ -16,7 +16,9 @@ export function summaryText(report: Report): string {
   const generatedText =
     generated === undefined ? 'generated count unknown' : `${thousands(generated)} generated`;
   const size =
-    states < minStatesForBytesPerState ? '' : `${Math.round(peakBytes / states)} bytes per state, `;
+    states < minStatesForBytesPerState || isSampled(result)
+      ? ''
+      : `${Math.round(peakBytes / states)} bytes per state, `;
   const rate = seconds === 0 ? 0 : Math.round(states / seconds);
   const skipped =
     flags.until === undefined ? result.unchecked.filter(({ status }) => status === 'skipped') : [];
