@@ -16,7 +16,7 @@ function simulator(durationMs: number | undefined) {
 describe.each([undefined, 1e9])('a simulation with the duration %s', (durationMs) => {
   const simulate = simulator(durationMs);
 
-  it('goes on after a step that changes nothing by chance', async () => {
+  it('continues after a randomly chosen stuttering step', async () => {
     const lossy = "Next == x' = IF RandomElement(1..2) = 1 /\\ x < 25 THEN x + 1 ELSE x\n";
     const found = await simulate(`${lossy}P == x < 25`, 'INVARIANT P');
     expect(found.counterexample?.steps).toHaveLength(26);
@@ -24,7 +24,7 @@ describe.each([undefined, 1e9])('a simulation with the duration %s', (durationMs
     expect([twin.violation, twin.stats.states]).toEqual([undefined, 3 * 26]);
   });
 
-  it('goes on after a step that a register makes stutter', async () => {
+  it('continues after a stuttering step that depends on a register', async () => {
     const text = String.raw`ASSUME TLCSet(1, 0)
 Next == TLCSet(1, TLCGet(1) + 1) /\ x' = IF TLCGet(1) % 3 = 0 /\ x < 6 THEN x + 1 ELSE x
 `;

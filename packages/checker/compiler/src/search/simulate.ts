@@ -129,7 +129,7 @@ class RandomWalks {
   #steps = 0;
   /** The length at which the current walk ends. */
   #end = 0;
-  /** How often the last state of the walk has been tried again. */
+  /** How often the successors of the walk's last state were generated again. */
   #retries = 0;
   #stepper: Stepper;
   #renewal: Renewal | undefined;

@@ -17,7 +17,7 @@ const maxThreadShare = 0.8;
 const maxBytes = 128 * 2 ** 20;
 const maxMemoryShare = 1 / 16;
 
-/** The work of the walks after a complete search of a reduced model, in the unit of `Turn`: some 10,000 steps. */
+/** The work of the walks after a complete search of a reduced model, in the unit of `Stepper.work`. */
 const workAfterReduction = 200_000;
 
 export async function searchAndWalk(job: Job, { threads, explore, walk }: Sides): Promise<Search> {

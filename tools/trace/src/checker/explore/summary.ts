@@ -94,7 +94,7 @@ function stepRows({ result, source: { config } }: Report): readonly (readonly [s
   if (search !== undefined && search.depth > 0 && result.verdict !== 'violated') {
     const limit = { depth: '; it reached --depth', memory: '; it reached its share of memory', stopped: '' };
     const premise = isReduced ? ', if the VIEW or SYMMETRY is sound' : '';
-    const extent = `invariants and action properties hold on every behaviour of up to ${search.depth} states${premise}`;
+    const extent = `the checked invariants and action properties hold on every behaviour of up to ${search.depth} states${premise}`;
     rows.push(['search', `${thousands(search.states)} distinct states, ${extent}${limit[search.end]}`]);
   }
   if (unguided !== undefined) {
