@@ -1,0 +1,6 @@
+---- MODULE Empty ----
+VARIABLE x
+Init == x \in {}
+Next == x' = x
+Inv == FALSE
+====
