@@ -47,6 +47,12 @@ it('every test file has only known suffixes, in their order', () => {
   expect(testFiles.filter((file) => !name.test(file))).toEqual([]);
 });
 
+// An unreferenced timer of an earlier file may fire during the test, and schedule its successor on the fake clock.
+it('every file that runs or counts all fake timers is isolated', () => {
+  const shared = testFiles.filter((file) => !file.includes('.isolated.'));
+  expect(shared.filter((file) => /\bvi\.(?:runAllTimers|getTimerCount)/.test(read(file)))).toEqual([]);
+});
+
 it('.ci/run can check every prerequisite that a stage or a skip names', () => {
   const script = read('.ci/run');
   const captures = (pattern: RegExp): string[] =>
