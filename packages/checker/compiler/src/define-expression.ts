@@ -13,8 +13,8 @@ interface UserExpression {
   readonly text: string;
   /** Takes the place of the file name in locations. */
   readonly label: string;
-  /** 0 for a constant, 1 if it may read a state. */
-  readonly maxLevel: 0 | 1;
+  /** 0 for a constant, 1 if it may read a state, and 2 if it may read the next one. */
+  readonly maxLevel: 0 | 1 | 2;
 }
 
 const levelRemedies = {
@@ -32,7 +32,7 @@ const levelRemedies = {
 export function defineExpression(
   { modules, root, config }: { readonly modules: Modules; readonly root: string; readonly config: Config },
   { text, label, maxLevel }: UserExpression,
-): { readonly modules: Modules; readonly name: string } {
+): { readonly modules: Modules; readonly name: string; readonly level: number } {
   const module = modules.get(root) as Module;
   const { body, recursive } = parseStandaloneExpression(text, label, module);
   // A single word may be declared already, for example as a variable.
@@ -54,5 +54,5 @@ export function defineExpression(
     throw errorAt(body.span, message, 'tla-level');
   }
   const isDefined = name !== text && names.get(text)?.type === 'definition';
-  return isDefined ? { modules, name: text } : { modules: extended, name };
+  return isDefined ? { modules, name: text, level } : { modules: extended, name, level };
 }

@@ -62,6 +62,7 @@ export type { Failure } from './refinement/failure.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
 export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';
+export type { StepValues } from './refinement/step-values.js';
 export { link } from './resolve/link.js';
 export type { SharedSearchOptions } from './search/beside-walks.js';
 export { runTimeSliced } from './search/deadline.js';

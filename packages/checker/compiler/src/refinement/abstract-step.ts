@@ -54,14 +54,30 @@ interface Disjunct {
   readonly union: Wrap;
 }
 
-interface CompiledDisjunct {
+interface CompiledDisjunct extends Pick<Disjunct, 'formula' | 'locals' | 'wrap'> {
   readonly arguments: Query;
   readonly body: Query;
+  readonly label: (inputs: Inputs) => string;
   readonly describe: (inputs: Inputs) => AbstractStep;
 }
 
+type Instance = CompiledDisjunct & { readonly inputs: Inputs & { readonly values: readonly TlaValue[] } };
+
 /** The number of false action instances that are compared. */
 const maxCandidates = 2000;
+
+/** Returns a function that lists each disjunct of a relation, once for all values of the `\E`s around it. */
+export function instanceFinder(relation: Formula, queries: Queries): (states: Inputs) => readonly Instance[] {
+  const top = { formula: relation, call: undefined, locals: [], wrap: identity, union: identity };
+  const disjuncts = split(top, queries).map((disjunct) => compile(disjunct, queries));
+  return (states) =>
+    disjuncts.flatMap((disjunct) =>
+      (attempt(() => tuplesOf(disjunct.arguments, states)) ?? []).map((values) => ({
+        ...disjunct,
+        inputs: { ...states, values },
+      })),
+    );
+}
 
 /**
  * Returns a function that finds the disjunct of a next-state relation or an initial predicate that holds. If none does,
@@ -73,15 +89,9 @@ export function stepFinder(
   { action: relation, unchanged }: StepObligation,
   queries: Queries,
 ): (inputs: Inputs) => AbstractStep | undefined {
-  const top = { formula: relation, call: undefined, locals: [], wrap: identity, union: identity };
-  const disjuncts = split(top, queries).map((disjunct) => compile(disjunct, queries));
+  const instances = instanceFinder(relation, queries);
   return (states) => {
-    const candidates = disjuncts.flatMap((disjunct) =>
-      (attempt(() => tuplesOf(disjunct.arguments, states)) ?? []).map((values) => ({
-        ...disjunct,
-        inputs: { ...states, values },
-      })),
-    );
+    const candidates = instances(states);
     const taken = candidates.find(({ body, inputs }) => attempt(() => body.value(inputs)) === true);
     const steps = (taken ? [taken] : candidates.slice(0, maxCandidates)).flatMap(
       ({ describe, inputs }) => attempt(() => describe(inputs)) ?? [],
@@ -149,7 +159,7 @@ const effects = ({ conditions }: AbstractStep): readonly Conjunct[] =>
 
 const identity: Wrap = (formula) => formula;
 
-function attempt<T>(work: () => T): T | undefined {
+export function attempt<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
@@ -193,15 +203,19 @@ function compile({ formula, call, locals, wrap, union }: Disjunct, queries: Quer
   const actions = new Set<Span>();
   const conditionOf = conditionReader(formula, queries, actions);
   const body = queries.compile(wrap(formula), locals);
+  const label = (inputs: Inputs): string =>
+    operands.length === 0 ? name : `${name}(${operands.map((text) => text(inputs)).join(', ')})`;
   return {
+    formula,
+    locals,
+    wrap,
+    label,
     arguments: queries.compile(union(singletonOf(locals, formula))),
     body,
     describe(inputs) {
       const { holds, conjuncts } = body.explain(inputs, actions);
-      const label =
-        operands.length === 0 ? name : `${name}(${operands.map((text) => text(inputs)).join(', ')})`;
       const parts = conjuncts.flatMap((part) => (part.span === call?.span ? part.because : [part]));
-      return { label, holds, conditions: parts.map(conditionOf) };
+      return { label: label(inputs), holds, conditions: parts.map(conditionOf) };
     },
   };
 }

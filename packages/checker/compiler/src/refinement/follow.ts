@@ -1,4 +1,5 @@
 import { type Config, key, SynodError, type TlaValue } from '@synod/tla';
+import { lazily } from '../cache.js';
 import type { State } from '../explain/evaluator.js';
 import { groupedText } from '../explain/one-line.js';
 import { call, type Formula } from '../ir/formula.js';
@@ -13,6 +14,7 @@ import { type AbstractStep, stepFinder } from './abstract-step.js';
 import { type Guard, guardsOf } from './guards.js';
 import { type Level, LevelFinder, type StepObligation } from './levels.js';
 import { createQueries, type Inputs, type Queries } from './queries.js';
+import { StepEvaluator, type StepValues } from './step-values.js';
 
 /** What a refinement mapping substitutes for one abstract variable. */
 interface MappedVariable {
@@ -58,6 +60,8 @@ export interface Refinements {
   /** One sentence for each part of a property that no abstraction covers. */
   readonly omissions: readonly string[];
   readonly guards: readonly Guard[];
+  /** The conjuncts of the model's own action in a step or, without `next`, those of its initial predicate. */
+  readonly valuesOf: (states: Inputs, removed: readonly Guard[]) => StepValues | undefined;
 }
 
 /**
@@ -73,11 +77,16 @@ export function followRefinements(modules: Modules, root: string, config: Config
     const span = { ...definitionNamed(name, scope, config).span, text: name };
     return lowerExpression(callOf(name, [], span), moduleEnvironment(lowering, scope));
   };
-  const { specification: name, next: nextName } = config;
-  const next =
-    nextName === undefined
-      ? name && splitProperty({ name, body: lowerNamed(name) }, lowering).steps[0]?.action
-      : lowerNamed(nextName);
+  const { specification: name } = config;
+  const parts = name === undefined ? undefined : splitProperty({ name, body: lowerNamed(name) }, lowering);
+  const next = config.next === undefined ? parts?.steps[0]?.action : lowerNamed(config.next);
+  const items = config.init === undefined ? (parts?.initial ?? []) : [lowerNamed(config.init)];
+  const [first] = items;
+  const init: Formula | undefined =
+    first && items.length > 1 ? { op: 'and', items, span: first.span } : first;
+  const [states, steps] = [init, next].map((formula) =>
+    lazily(() => formula && new StepEvaluator(formula, queries)),
+  );
   const finder = new LevelFinder(queries, scope);
   const properties = new Map(config.properties.map((property) => [property, lowerNamed(property)]));
   for (const [property, formula] of properties) finder.addProperty(property, formula);
@@ -88,6 +97,7 @@ export function followRefinements(modules: Modules, root: string, config: Config
     module: [...modules.values()].find((module) => module.file === file)?.name ?? root,
     abstractions,
     omissions: [...finder.omissions],
+    valuesOf: (inputs, removed) => (inputs.next ? steps : states)?.()?.valuesOf(inputs, removed),
     guards: next
       ? guardsOf(
           next,

@@ -7,7 +7,7 @@ import type { Span } from '../parse/syntax.js';
 
 /** A conjunct of an action that does not read the next state. */
 export interface Guard {
-  /** The action and the guard's number in it, such as `Phase2a.2`. */
+  /** The action and the guard's number in it, such as `Phase2a.2`, or `Phase2a.3.1` for a part of `Phase2a.3`. */
   readonly id: string;
   readonly action: string;
   /** Its source text, on one line. */
@@ -27,7 +27,7 @@ export function guardsOf(
 ): readonly Guard[] {
   const excluded = new Set<Span>();
   for (const property of properties) contains(property, ({ span }) => !excluded.add(span));
-  const found: Omit<Guard, 'id'>[] = [];
+  const found: { readonly action: string; readonly formula: Formula }[] = [];
   const visited = new Set<Definition>();
   const isAction = (formula: Formula): boolean => facts.reads(formula).next.size > 0;
   const visit = (formula: Formula, action: string): void => {
@@ -42,7 +42,7 @@ export function guardsOf(
         if (isAction(item) || hasConjuncts(item)) visit(item, action);
         else if (!excluded.has(span) && !isTypeTest(item)) {
           excluded.add(span);
-          found.push({ action, text: formulaText(item), span });
+          found.push({ action, formula: item });
         }
       }
     } else if (formula.op === 'exists' || formula.op === 'let') visit(formula.body, action);
@@ -53,12 +53,26 @@ export function guardsOf(
   const counts = new Map<string, number>();
   return found
     .toSorted(
-      ({ span: a }, { span: b }) => a.file.localeCompare(b.file) || a.line - b.line || a.column - b.column,
+      ({ formula: { span: a } }, { formula: { span: b } }) =>
+        a.file.localeCompare(b.file) || a.line - b.line || a.column - b.column,
     )
-    .map((guard) => {
-      counts.set(guard.action, (counts.get(guard.action) ?? 0) + 1);
-      return { ...guard, id: `${guard.action}.${counts.get(guard.action)}` };
+    .flatMap(({ action, formula }) => {
+      counts.set(action, (counts.get(action) ?? 0) + 1);
+      return [formula, ...innerGuards(formula)].map((part, index) => ({
+        id: `${action}.${counts.get(action)}${index === 0 ? '' : `.${index}`}`,
+        action,
+        text: formulaText(part),
+        span: part.span,
+      }));
     });
+}
+
+/** The conjuncts of the disjuncts of a guard. Removing one weakens the guard. */
+function innerGuards(formula: Formula, isConjunct = false): readonly Formula[] {
+  if (formula.op === 'or' || formula.op === 'and')
+    return formula.items.flatMap((item) => innerGuards(item, formula.op === 'and'));
+  if (hasConjuncts(formula) && 'body' in formula) return innerGuards(formula.body);
+  return isConjunct && !isTypeTest(formula) ? [formula] : [];
 }
 
 function hasConjuncts(formula: Formula): boolean {
@@ -75,7 +89,8 @@ function isTypeTest(formula: Formula): boolean {
 /** Replaces guards with TRUE in the text of their module. The rest keeps its lines and columns, on which bullets depend. */
 export function withoutGuards(text: string, guards: readonly Guard[]): string {
   const lines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
-  for (const { span } of guards.toSorted((a, b) => b.span.column - a.span.column)) {
+  const outermost = guards.filter(({ id }) => !guards.some((other) => id.startsWith(`${other.id}.`)));
+  for (const { span } of outermost.toSorted((a, b) => b.span.column - a.span.column)) {
     for (let line = span.line; line <= span.endLine; line++) {
       const old = lines[line - 1] ?? '';
       const start = line === span.line ? span.column - 1 : 0;
