@@ -1,4 +1,4 @@
-// Builds the data of the code view: each action of Paxos and Voting in English, TLA+ and TypeScript, one conjunct per
+// Builds the data of the action panel: each action of the three specifications in English, TLA+ and TypeScript, one conjunct per
 // row, plus the production functions that implement it. Rows are matched by the trailing comments that quote the
 // specification, which `@synod/specrefs` checks against the .tla files.
 import { readdirSync, readFileSync } from 'node:fs';
@@ -7,8 +7,9 @@ import { compareText } from '@synod/specrefs';
 
 /** The actions of each module, in display order. */
 const actions = {
-  Paxos: ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'],
-  Voting: ['IncreaseMaxBal', 'VoteFor'],
+  Paxos: ['Init', 'Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'],
+  Voting: ['Init', 'IncreaseMaxBal', 'VoteFor'],
+  Consensus: ['Init', 'Next'],
 };
 
 /** @param workspace the directory that contains `specs` and `packages` */
@@ -31,6 +32,7 @@ export async function actionTexts(workspace) {
       return {
         module,
         name,
+        text: spec.map(({ text }) => text).join('\n'),
         summary: descriptions[`${module}!${name}`],
         typeScript: file.slice(workspace.length + 1),
         rows: addProductionLines(alignRows(spec, code, descriptions), production),
@@ -57,18 +59,20 @@ export function transcriptions(workspace, names) {
 
 /** Pairs each specification line with the code whose trailing comment quotes it. Code without such a comment joins the previous row. */
 function alignRows(spec, code, descriptions) {
-  const rows = [{ description: '', tla: [spec[0]], typeScript: [] }];
-  let next = 1;
+  const rows = [{ description: '', tla: spec[0], typeScript: [] }];
   for (const { line, text } of code) {
     const { code: statement, quoted } = splitComment(text);
-    if (quoted !== '') {
-      const specIndex = spec.findIndex(
-        ({ text: specLine }, index) => index >= next && isSameText(specLine, quoted),
-      );
-      const tla = specIndex < 0 ? [{ text: `   ${quoted}` }] : [spec[specIndex]];
-      if (specIndex >= 0) next = specIndex + 1;
+    const { tla: last } = rows.at(-1);
+    const hasQuote = (specLine) => normalize(specLine.text).includes(normalize(quoted));
+    const later = spec.filter((specLine) => specLine.line > last.line);
+    // Several comments may quote one line, each a part of it.
+    const tla =
+      quoted === ''
+        ? last
+        : (later.find((other) => isSameText(other.text, quoted)) ?? [last, ...later].find(hasQuote));
+    if (tla === undefined) throw new Error(`"${quoted}" is not in ${spec[0].text}`);
+    if (tla !== last)
       rows.push({ description: descriptions[stripBullets(quoted)] ?? '', tla, typeScript: [] });
-    }
     rows.at(-1).typeScript.push({ line, text: statement });
   }
   return rows;
@@ -95,7 +99,7 @@ function addProductionLines(rows, production) {
   }));
 }
 
-const isQuoted = ({ tla: [first] }, quoted) => isSameText(stripBullets(first.text), stripBullets(quoted));
+const isQuoted = ({ tla }, quoted) => isSameText(stripBullets(tla.text), stripBullets(quoted));
 
 /** Splits a line into its code and the text of its trailing comment. */
 function splitComment(text) {
@@ -112,10 +116,10 @@ const normalize = (text) =>
     .trim();
 const isSameText = (a, b) => normalize(a) === normalize(b);
 
-/** The lines of a TLA+ definition, up to the next blank line. */
+/** The lines of a TLA+ definition, up to the next blank line or rule. */
 function definitionLines(text, first) {
   const lines = text.split('\n').slice(first - 1);
-  const end = lines.findIndex((line) => line.trim() === '');
+  const end = lines.findIndex((line) => /^(?:\s*$|----)/.test(line));
   return lines.slice(0, end).map((line, index) => ({ line: first + index, text: line }));
 }
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { actionTexts, transcriptions } from './action-texts.mjs';
-import { openRefinements } from './dist/worker/refinement.js';
+import { Explainer } from './dist/worker/explain.js';
 import { validateTraceFiles } from './dist/worker/validate-trace.js';
 
 const packageDir = import.meta.dirname;
@@ -19,10 +19,17 @@ const readSpecs = (dir) =>
       .map((file) => [file, readFileSync(join(workspace, dir, file), 'utf8')]),
   );
 
-/** The internal entry points also export code for Node. The page uses none of it, so it is dropped with its imports. */
+const shims = join(packageDir, 'src/worker/node-shims.ts');
+
+/** The internal entry points also export code for Node. Only the Paxos kit's is used, so the rest is dropped with its imports. */
 const dropNodeImports = {
   name: 'drop-node-imports',
-  setup: ({ onResolve }) => onResolve({ filter: /^node:/ }, () => ({ external: true, sideEffects: false })),
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^node:/ }, ({ importer }) =>
+      /[/\\]validate[/\\]dist[/\\]paxos[/\\](?!tlc)/.test(importer)
+        ? { path: shims }
+        : { external: true, sideEffects: false },
+    ),
 };
 
 const { outputFiles, metafile } = await build({
@@ -32,6 +39,7 @@ const { outputFiles, metafile } = await build({
   write: false,
   metafile: true,
   plugins: [dropNodeImports],
+  inject: [shims],
   bundle: true,
   minify: true,
   format: 'iife',
@@ -89,7 +97,7 @@ async function bundledFiles() {
       `INVARIANTS Agreement Validity${name === 'MCEndlessPaxos.cfg' ? '\nPROPERTY DecidesWhenNobodyFails' : ''}`,
     ),
   ]);
-  const specs = { ...Object.fromEntries(study), ...readSpecs('specs') };
+  const specs = { ...Object.fromEntries(study), ...readSpecs('specs'), ...readSpecs('tools/page/models') };
   const name = 'paxos-forgotten-promise.ndjson';
   const text = readFileSync(join(workspace, 'traces/executions', name), 'utf8');
   const source = { root: 'MCPaxosTiny', files: specs, cfg: specs['MCPaxosTiny.cfg'] };
@@ -114,7 +122,7 @@ async function bundledFiles() {
 async function mappingNames(specs) {
   const names = new Set();
   for (const { root } of modelGroups()[0].models) {
-    const { levels } = await openRefinements({ root, files: specs, cfg: specs[`${root}.cfg`] });
+    const { levels } = (await Explainer.open({ root, files: specs, cfg: specs[`${root}.cfg`] })).outline;
     for (const { definition } of levels.flatMap(({ mapping }) => mapping))
       if (definition !== undefined) names.add(`${definition.module}!${definition.name}`);
   }
@@ -125,6 +133,7 @@ async function mappingNames(specs) {
 function modelGroups() {
   const models = [
     ['MCPaxosTiny', 'Paxos', 'Proposers and acceptors choose a value by exchanging messages.'],
+    ['MCPaxosThree', 'Paxos with three ballots', 'A quorum can report two different votes.'],
     ['MCVoting', 'Voting', "Paxos without messages: acceptors read each other's votes directly."],
     ['MCConsensus', 'Consensus', 'The consensus problem itself: a single value is chosen.'],
     ['MCMultiPaxosOne', 'MultiPaxos', 'One Paxos instance for each slot of a log.'],
@@ -136,7 +145,7 @@ function modelGroups() {
       group: 'Specifications',
       models: models.map(([root, title, description]) => ({ root, title, description })),
     },
-    { group: 'Algorithms that fail', models: studyMenu(true) },
+    { group: 'Algorithms that fail', isFailing: true, models: studyMenu(true) },
     { group: 'Algorithms that work under an assumption', models: studyMenu(false) },
   ];
 }

@@ -1,11 +1,19 @@
 import { key } from '@synod/tla';
 import { groupFiles, rootModule } from './opened-files.js';
+import type { ActionTexts, DefinitionText } from './run/types.js';
 import type { ModelSource, OpenedFile, ValidatedTrace } from './types.js';
-import type { ActionTexts } from './views/code.js';
+
+/** The model with which the Paxos kit checks one slot. It has no runs of its own. */
+export const paxosKitRoot = 'ObservedPaxosTrace';
+
+/** The module that is generated to give a bundled model the constants of a trace. */
+export const traceRoot = 'Logged';
 
 /** A group of models in the specification menu. */
 export interface ModelGroup {
   readonly group: string;
+  /** Whether each of its models has a counterexample. */
+  readonly isFailing?: true;
   readonly models: readonly {
     readonly root: string;
     readonly title: string;
@@ -59,9 +67,21 @@ export class BundledContent {
   }
 
   /** The TypeScript of a refinement mapping. Undefined if there is none, or if the model's module is not the bundled one. */
-  transcription({ files }: ModelSource, module: string, name: string): string | undefined {
-    const { specs, mappings } = this.#files;
-    return files[`${module}.tla`] === specs[`${module}.tla`] ? mappings[`${module}!${name}`] : undefined;
+  transcription(source: ModelSource, module: string, name: string): string | undefined {
+    return this.isBundled(source, module) ? this.#files.mappings[`${module}!${name}`] : undefined;
+  }
+
+  /** The English and the TypeScript of an action, unless its text differs from the bundled one. */
+  actionTexts({ module, name, file, lines }: DefinitionText): ActionTexts | undefined {
+    const text = lines.map((line) => line.text).join('\n');
+    const action = this.actions.find((other) => other.module === module && other.name === name);
+    return text.trim() === action?.text.trim() && file === `${module}.tla` ? action : undefined;
+  }
+
+  /** Whether a module has the text that it is bundled with. */
+  isBundled({ files }: ModelSource, module: string): boolean {
+    const text = this.#files.specs[`${module}.tla`];
+    return text !== undefined && files[`${module}.tla`] === text;
   }
 
   get exampleTrace(): OpenedFile {
@@ -80,7 +100,7 @@ export class BundledContent {
    */
   sourceForFiles(files: readonly OpenedFile[]): ModelSource {
     const { specs } = this.#files;
-    const { modules, cfgs, mapping, traces } = groupFiles(files);
+    const { modules, cfgs, traces } = groupFiles(files);
     const { root: userRoot, cfg } = rootModule(modules, cfgs);
     if (userRoot !== undefined) {
       const openedModules = Object.fromEntries(modules.map(({ name, text }) => [name, text]));
@@ -91,12 +111,10 @@ export class BundledContent {
       return { ...this.source(cfgRoot ?? ''), cfg: cfg.text };
     const [trace] = traces;
     if (trace === undefined) throw new Error('Open a .tla file or a trace together with this file.');
-    const { spec = 'Paxos', model, constants } = parseHeader(mapping?.text ?? firstLine(trace.text));
-    if (
-      model === undefined &&
-      cfg === undefined &&
-      ['ObservedPaxos', 'ObservedRaft', 'ObservedLog'].includes(spec)
-    )
+    const { spec = 'Paxos', model, constants } = headerOf(files);
+    const isKit = model === undefined && cfg === undefined;
+    if (isKit && spec === 'ObservedPaxos') return this.source(paxosKitRoot);
+    if (isKit && ['ObservedRaft', 'ObservedLog'].includes(spec))
       throw new Error(
         `The viewer cannot validate a trace of ${spec}. Run "synod validate TRACE --html report.html", which shows the violated rule and its lines.`,
       );
@@ -104,14 +122,12 @@ export class BundledContent {
       (name) => `${name}.cfg` in specs,
     );
     if (baseModel === undefined)
-      throw new Error(
-        `The specification ${spec} is not bundled. Open ${spec}.tla and its cfg file together with the trace.`,
-      );
+      throw new Error(`The specification ${spec} is not bundled. Open ${spec}.tla and its cfg file.`);
     const base = this.source(baseModel);
     if (cfg !== undefined) return { ...base, cfg: cfg.text };
     if (baseModel === model || constants === undefined) return base;
     // A generated wrapper module that extends the bundled model. Its cfg file has the trace's constants.
-    const root = 'Logged';
+    const root = traceRoot;
     const text = `---- MODULE ${root} ----\nEXTENDS ${baseModel}\n====`;
     return {
       root,
@@ -123,6 +139,7 @@ export class BundledContent {
 }
 
 interface TraceHeader {
+  readonly trace?: number;
   readonly spec?: string;
   readonly model?: string;
   readonly constants?: { readonly [name: string]: unknown };
@@ -130,8 +147,10 @@ interface TraceHeader {
 
 const firstLine = (text: string): string => text.trimStart().split('\n', 1)[0] ?? '';
 
-/** Parses a trace header or a log mapping file. Returns an empty header if the text is not JSON. */
-function parseHeader(text: string): TraceHeader {
+/** Parses the log mapping, or else the first trace's header. Returns an empty header if the text is not JSON. */
+export function headerOf(files: readonly OpenedFile[]): TraceHeader {
+  const { mapping, traces } = groupFiles(files);
+  const text = mapping?.text ?? firstLine(traces[0]?.text ?? '');
   try {
     return (JSON.parse(text.trimStart()) ?? {}) as TraceHeader;
   } catch {

@@ -7,6 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { escapeInvisible } from '@synod/conformance/text';
 import type { BundledFiles } from './bundled-files.js';
+import { sharingTexts } from './shared-texts.js';
 import type { PageContent } from './types.js';
 
 export * from './deprecated.js';
@@ -33,7 +34,10 @@ export function pageText(content?: PageContent): string {
   // Escape invisible characters in data that comes from traces. File contents stay unchanged.
   const escaped = escapeInvisible({ judged: results, coverage, problems });
   // Escape `<`, so that the data cannot close the script element.
-  const data = JSON.stringify({ ...rest, ...escaped }).replaceAll('<', '\\u003c');
+  const data = JSON.stringify(sharingTexts({ ...rest, ...escaped } as PageContent)).replaceAll(
+    '<',
+    '\\u003c',
+  );
   return page.replace(
     '<body>',
     () => `<body>\n<script type="application/json" id="content">${data}</script>`,

@@ -9,3 +9,4 @@ export { markPath } from './mark.js';
 export { isMapping } from './opened-files.js';
 export { storyModels } from './story-models.js';
 export { splitSyntax } from './syntax.js';
+export type { ReportContent } from './types.js';

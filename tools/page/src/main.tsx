@@ -1,23 +1,28 @@
-import { readLogSchedule, readSchedule } from '@synod/simulator';
 import { type JSX, render } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { BundledContent, type BundledFiles } from './bundled-files.js';
-import { ErrorBoundary, ErrorMessage } from './components/common.js';
-import { OpenFiles, readFiles } from './components/files.js';
-import { handleKey } from './keyboard.js';
-import { markPath } from './mark.js';
-import { groupFiles } from './opened-files.js';
-import type { OpenedFile, PageContent, SpecificationViewState } from './types.js';
-import { ClusterView, initialPaxosScenario, type Scenario } from './views/cluster.js';
-import { CodeView } from './views/code.js';
-import { CounterexampleView } from './views/counterexample.js';
+import { ErrorBoundary, ErrorMessage, ViewHeader } from './components/common.js';
+import { readFiles } from './components/files.js';
+import { NavigationBar, restoreTheme, ShortcutsDialog } from './components/navigation-bar.js';
+import { handleKey, keepFocusInLists } from './keyboard.js';
+import { groupFiles, isSchedule } from './opened-files.js';
+import { withSharedTexts } from './shared-texts.js';
+import { parseScenario, useScenarios } from './simulation/use-scenarios.js';
+import type { OpenedFile, SpecificationViewState } from './types.js';
+import { ClusterView, type Scenario } from './views/cluster.js';
 import { CoverageView } from './views/coverage.js';
 import { LearnView } from './views/learn.js';
-import { RefinementView } from './views/refinement.js';
 import { SpecificationView } from './views/specification.js';
 import { StartView } from './views/start.js';
 import { StoriesView } from './views/stories.js';
-import { type TraceSelection, TracesView } from './views/traces.js';
+import { TracesView } from './views/traces.js';
+import { useTask } from './worker/use-task.js';
+import { FileNotices } from './workspace/file-notices.js';
+import { libraryOf } from './workspace/library.js';
+import { withFiles } from './workspace/open-files.js';
+import { type Navigation, useAddress } from './workspace/use-address.js';
+import { useValidation } from './workspace/use-validation.js';
+import { newWorkspace } from './workspace/workspace.js';
 
 /** Parses the JSON that is embedded under an element id. Returns null if there is no such element. */
 function readEmbeddedJson(id: string): unknown {
@@ -26,174 +31,89 @@ function readEmbeddedJson(id: string): unknown {
 
 const bundled = new BundledContent(readEmbeddedJson('files') as BundledFiles);
 /** The content that a CLI command has embedded in the page. */
-const content = (readEmbeddedJson('content') ?? {}) as PageContent;
+const content = withSharedTexts(readEmbeddedJson('content') ?? {});
+const library = libraryOf(content, bundled);
 
-/** The views in the navigation bar. An embedded coverage report or counterexample comes first. */
-const views = {
+/** The table of `synod check`. It is plain HTML, so that it can be read where scripts are blocked. */
+const overview = document.getElementById('overview');
+
+const showOverview = (parent: HTMLElement | null): void => parent?.replaceChildren(overview ?? '');
+
+/** The views in the navigation bar. A command's report comes first. */
+const views: { readonly [name: string]: string } = {
+  ...(overview !== null && { report: 'Report' }),
   ...(content.coverage !== undefined && { coverage: 'Coverage' }),
-  ...(content.specification?.violation !== undefined && { counterexample: 'Counterexample' }),
   learn: 'Learn',
   stories: 'Scenarios',
   cluster: 'Cluster',
   specification: 'Specification',
-  refinement: 'Refinement',
-  code: 'Code',
   logs: 'Traces',
 };
 
-type ViewName = keyof typeof views | 'start';
-
-const { place: initialRoute, judged: embeddedResults } = content;
-
-if (initialRoute !== undefined && location.hash === '') history.replaceState(null, '', `#${initialRoute}`);
-
 /** The view to show first, which depends on the embedded content. */
-function firstView({ coverage, judged: results, specification }: PageContent): ViewName {
-  if (coverage !== undefined) return 'coverage';
-  if (results !== undefined) return 'logs';
-  if (specification === undefined) return 'start';
-  return specification.violation === undefined ? 'specification' : 'counterexample';
-}
-
-const initialView = firstView(content);
-
-const initialTraces: TraceSelection =
-  embeddedResults !== undefined
-    ? { results: embeddedResults }
-    : { files: [bundled.exampleTrace], results: [bundled.exampleResult] };
-
-/** Parses a URL fragment into a view and the route within it. */
-function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
-  try {
-    const [view = '', ...route] = hash.replace(/^#/, '').split('/').map(decodeURIComponent);
-    return [Object.hasOwn(views, view) ? (view as ViewName) : initialView, route];
-  } catch {
-    // The link may have been truncated inside a percent escape.
-    return [initialView, []];
-  }
-}
-
-/** The specification that a command has embedded, or else the one named in the URL. */
-function initialSpecification(view: ViewName, route: readonly string[]): SpecificationViewState {
-  const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? route : [];
-  const { specification } = content;
-  if (specification === undefined)
-    return path[0] === 'find' ? counterexampleSearch(root) : { source: bundled.source(root), path };
-  return specification.violation === undefined ? specification : { source: specification.source, path: [] };
-}
-
-/**
- * Applies a route to the open specification view. If the route names the same root module, the current source is kept,
- * because a URL cannot hold files that the user has opened or edited.
- */
-function applyRoute(
-  current: SpecificationViewState,
-  [root = '', ...path]: readonly string[],
-): SpecificationViewState {
-  const source = root === current.source.root ? current.source : bundled.source(root);
-  return source.cfg === '' ? current : { source, path };
-}
-
-interface Scenarios {
-  /** The current simulation. */
-  readonly cluster: Scenario;
-  /** The previous simulation, if any. */
-  readonly previous: Scenario | undefined;
-}
-
-interface ScenarioControls extends Scenarios {
-  readonly setScenario: (next: Scenario | ((current: Scenario) => Scenario)) => void;
-  /** Starts another simulation, and keeps the current one as `previous`. */
-  readonly startScenario: (next: Scenario) => void;
-}
-
-function useScenarios(): ScenarioControls {
-  const [scenarios, setScenarios] = useState<Scenarios>({
-    cluster: initialPaxosScenario,
-    previous: undefined,
-  });
-  return {
-    ...scenarios,
-    setScenario: (next) =>
-      setScenarios((current) => ({
-        ...current,
-        cluster: typeof next === 'function' ? next(current.cluster) : next,
-      })),
-    startScenario: (next) =>
-      setScenarios(({ cluster, previous }) => ({
-        cluster: next,
-        previous: cluster.moves.length > 0 ? cluster : previous,
-      })),
-  };
-}
-
-function updateUrl(view: ViewName, route: readonly string[]): void {
-  history.replaceState(null, '', `#${[view, ...route].map(encodeURIComponent).join('/')}`);
-}
-
-function counterexampleSearch(root: string): SpecificationViewState {
-  return { source: bundled.source(root), path: [], find: true };
+function firstView(): string {
+  const entry = library.entries[library.firstEntry];
+  if (overview !== null) return 'report';
+  if (content.coverage !== undefined) return 'coverage';
+  if (content.judged !== undefined || (entry?.traces.length ?? 0) > 0) return 'logs';
+  return entry === undefined ? 'start' : 'specification';
 }
 
 function Page(): JSX.Element {
-  const [[view, route], setRoute] = useState(() => parseRoute(location.hash));
+  const navigation = useAddress(library, [firstView(), ...Object.keys(views)]);
+  const { view, route, workspace, problem, setRoute } = navigation;
+  const { source, off, find, traces } = workspace;
+  const validation = useValidation(library, workspace);
+  const search = useTask(
+    find === true ? (worker) => worker.call('findCounterexample', source, off) : undefined,
+    [source, off.join()],
+  );
   const scenarios = useScenarios();
-  const [specification, setSpecification] = useState(() => initialSpecification(view, route));
-  const [traces, setTraces] = useState(initialTraces);
-  const navigate = (next: readonly string[]): void => {
-    updateUrl(view, next);
-    setRoute([view, next]);
-  };
   const openScenario = (next: Scenario): void => {
     scenarios.startScenario(next);
-    location.hash = 'cluster';
+    navigation.open('cluster');
   };
-  const openSpecification = (next: SpecificationViewState): void => {
-    setSpecification(next);
-    location.hash = location.hash.startsWith('#refinement')
-      ? `refinement/${next.source.root}`
-      : 'specification';
-  };
-  const { open, openError, openCount } = useFileOpener({ openScenario, openSpecification, setTraces });
-  useWindowEvents(({ newURL }) => {
-    const next = parseRoute(new URL(newURL).hash);
-    setRoute(next);
-    if (next[0] === 'specification') setSpecification((current) => applyRoute(current, next[1]));
-  }, open);
-  const showCounterexample = (root: string): void => openSpecification(counterexampleSearch(root));
+  const openSpecification = ({
+    source: opened,
+    says: summary,
+    verdict = 'inconclusive',
+    ...run
+  }: SpecificationViewState): void =>
+    navigation.open(
+      'specification',
+      newWorkspace(opened, { ...run, caption: summary === undefined ? undefined : { verdict, summary } }),
+    );
+  const showCounterexample = (root: string): void =>
+    openSpecification({ source: bundled.source(root), path: [], find: true });
+  const { open, openError, openCount } = useFileOpener(navigation, openScenario);
+  const subject = { specification: bundled.modelInfo(source.root).title, logs: traces[0]?.name }[view];
+  useLayoutEffect(() => {
+    document.title = [subject, views[view], 'Synod'].filter(Boolean).join(' – ');
+  });
+  const showsProblems =
+    view === 'coverage' || (view === 'logs' && library.entries[workspace.entry ?? -1]?.result !== undefined);
   return (
     <>
-      <NavigationBar view={view} open={open} />
+      <NavigationBar {...{ views, navigation, open }} />
       <main class="frame">
-        {openError !== undefined && <ErrorMessage problem={{ message: openError }} />}
-        {(view === 'coverage' || (view === 'logs' && traces === initialTraces)) &&
-          content.problems?.map((message) => <ErrorMessage key={message} problem={{ message }} />)}
-        <ErrorBoundary key={`${view} ${openCount}`}>
+        {[openError ?? [], (showsProblems && content.problems) || []].flat().map((message) => (
+          <ErrorMessage key={message} problem={{ message }} />
+        ))}
+        {problem !== undefined && (
+          <ViewHeader headline="This link cannot be shown." description={problem} isViolation />
+        )}
+        {['specification', 'logs'].includes(view) && <FileNotices {...{ library, workspace }} />}
+        <ErrorBoundary key={`${view} ${workspace.entry} ${source.root} ${openCount}`}>
           {view === 'start' && <StartView result={bundled.exampleResult} />}
+          {view === 'report' && <div ref={showOverview} />}
+          {view === 'coverage' && <CommandCoverage {...{ openSpecification }} />}
           {view === 'learn' && <LearnView {...{ route, openSpecification }} />}
           {view === 'stories' && (
-            <StoriesView {...{ bundled, route, navigate, showCounterexample, openScenario }} />
+            <StoriesView {...{ bundled, route, showCounterexample, openScenario }} navigate={setRoute} />
           )}
           {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
-          {view === 'specification' && (
-            <SpecificationView
-              {...{ bundled }}
-              viewState={specification}
-              onPathChange={({ source, path }) => updateUrl(view, [source.root, ...path])}
-              setViewState={setSpecification}
-            />
-          )}
-          {view === 'refinement' && (
-            <RefinementView
-              key={route}
-              {...{ bundled, route }}
-              opened={specification.source}
-              onRouteChange={(next) => updateUrl(view, next)}
-            />
-          )}
-          {view === 'code' && <CodeView actions={bundled.actions} {...{ route, navigate }} />}
-          <CommandReport {...{ view, openSpecification }} />
-          {view === 'logs' && <TracesView {...{ bundled, openSpecification }} selection={traces} />}
+          {view === 'specification' && <SpecificationView {...{ library, navigation, search, validation }} />}
+          {view === 'logs' && <TracesView {...{ library, navigation, validation }} />}
         </ErrorBoundary>
       </main>
       <ShortcutsDialog />
@@ -201,173 +121,67 @@ function Page(): JSX.Element {
   );
 }
 
-interface FileTargets {
-  readonly openScenario: (scenario: Scenario) => void;
-  readonly openSpecification: (viewState: SpecificationViewState) => void;
-  readonly setTraces: (selection: TraceSelection) => void;
-}
-
-/** Opens files in the appropriate view. `openCount` is incremented on every open, which resets that view's state. */
-function useFileOpener({ openScenario, openSpecification, setTraces }: FileTargets): {
+/** Opens files in the appropriate view: those that are chosen or dropped, and an embedded schedule. `openCount` resets the view. */
+function useFileOpener(
+  navigation: Navigation,
+  openScenario: (scenario: Scenario) => void,
+): {
   readonly open: (files: readonly OpenedFile[]) => void;
   readonly openError: string | undefined;
   readonly openCount: number;
 } {
-  const [openError, setOpenError] = useState<string>();
+  const [openError, setOpenError] = useState(library.problem);
   const [openCount, setOpenCount] = useState(0);
   const open = (files: readonly OpenedFile[]): void => {
     const [first] = files;
     if (first === undefined) return;
     try {
       setOpenError(undefined);
-      const { traces, mapping } = groupFiles(files);
-      if (/^\ufeff?\s*\{"schedule"/.test(first.text)) openScenario(parseScenario(first.text));
-      else if (traces.length > 0) {
-        setTraces({ files });
-        location.hash = 'logs';
-      } else if (mapping === undefined)
-        openSpecification({ source: bundled.sourceForFiles(files), path: [] });
-      else throw new Error('Open the mapping file together with the log file that it applies to.');
       setOpenCount((count) => count + 1);
+      if (isSchedule(first.text)) return openScenario(parseScenario(first.text));
+      const workspace = withFiles(navigation.workspace, files, bundled);
+      const { traces, mapping } = groupFiles(files);
+      const showsTrace =
+        traces.length > 0 ||
+        mapping !== undefined ||
+        (navigation.view === 'logs' && workspace.traces.length > 0);
+      navigation.open(showsTrace ? 'logs' : 'specification', workspace);
     } catch (error) {
       setOpenError(`${files.map(({ name }) => name).join(', ')}: ${(error as Error).message}`);
     }
   };
-  return { open, openError, openCount };
-}
-
-/** Shows the report of `synod coverage` or `synod explore`, if that is the current view. */
-function CommandReport({
-  view,
-  openSpecification,
-}: { view: ViewName } & Pick<FileTargets, 'openSpecification'>): JSX.Element | null {
-  const { coverage, specification } = content;
-  if (view === 'coverage' && coverage !== undefined)
-    return (
-      <CoverageView
-        coverage={coverage}
-        openBehaviour={behaviourOpener(coverage.against, openSpecification)}
-      />
-    );
-  if (view === 'counterexample' && specification?.violation !== undefined)
-    return (
-      <CounterexampleView
-        viewState={specification}
-        violation={specification.violation}
-        openSpecification={openSpecification}
-      />
-    );
-  return null;
-}
-
-function NavigationBar({
-  view,
-  open,
-}: {
-  view: ViewName;
-  open: (files: readonly OpenedFile[]) => void;
-}): JSX.Element {
-  return (
-    <nav class="frame bar" aria-label="Views">
-      <a class="name" href="#">
-        <svg viewBox="0 0 16 16" aria-hidden="true">
-          <path d={markPath} />
-        </svg>
-        Synod
-      </a>
-      <div class="views">
-        {Object.entries(views).map(([name, title]) => (
-          <a key={name} href={`#${name}`} aria-current={name === view ? 'page' : undefined}>
-            {title}
-          </a>
-        ))}
-      </div>
-      <OpenFiles label="Open files" open={open} />
-      <button type="button" class="theme" onClick={toggleTheme}>
-        Theme
-      </button>
-      <button type="button" class="keys" onClick={() => document.querySelector('dialog')?.showModal()}>
-        Shortcuts
-      </button>
-    </nav>
-  );
-}
-
-/** Returns a function that opens a behaviour of the model, or undefined if the model is not bundled. */
-function behaviourOpener(
-  model: string,
-  openSpecification: (viewState: SpecificationViewState) => void,
-): ((behaviour: readonly string[]) => void) | undefined {
-  const source = bundled.source(model);
-  return source.cfg === ''
-    ? undefined
-    : (behaviour) => openSpecification({ source, path: ['', ...behaviour] });
-}
-
-/** Listens for URL changes, key presses and files dropped anywhere in the window. */
-function useWindowEvents(
-  onHashChange: (event: HashChangeEvent) => void,
-  open: (files: readonly OpenedFile[]) => void,
-): void {
-  // Use a layout effect, so that a key press or a drop before the first paint is not lost.
+  const latest = useRef(open);
+  latest.current = open;
+  // Use a layout effect, so that a drop before the first paint is not lost.
   useLayoutEffect(() => {
-    addEventListener('hashchange', onHashChange);
-    addEventListener('keydown', (event) => {
-      if (handleKey(event)) event.preventDefault();
-    });
     addEventListener('dragover', (event) => event.preventDefault());
     addEventListener('drop', (event) => {
       event.preventDefault();
-      void readFiles(event.dataTransfer?.files ?? []).then(open);
+      void readFiles(event.dataTransfer?.files ?? []).then((files) => latest.current(files));
     });
-    if (content.files !== undefined) open(content.files);
+    if (isSchedule(content.files?.[0]?.text ?? '') && navigation.view === 'start') open(content.files ?? []);
   }, []);
+  return { open, openError, openCount };
 }
 
-/**
- * Parses a saved simulator schedule, for either single-decree Paxos or the replicated log.
- *
- * @throws ScheduleError
- */
-function parseScenario(text: string): Scenario {
-  const isLog = /^[^\n]*"log"/.test(text);
-  return isLog ? { kind: 'log', ...readLogSchedule(text) } : { kind: 'paxos', ...readSchedule(text) };
+/** The report of `synod coverage`. Its behaviours can be opened if its model is bundled. */
+function CommandCoverage(props: {
+  openSpecification: (viewState: SpecificationViewState) => void;
+}): JSX.Element | null {
+  const { coverage } = content;
+  if (coverage === undefined) return null;
+  const source = bundled.source(coverage.against);
+  const openBehaviour = (behaviour: readonly string[]): void =>
+    props.openSpecification({ source, path: ['', ...behaviour] });
+  return <CoverageView coverage={coverage} openBehaviour={source.cfg === '' ? undefined : openBehaviour} />;
 }
 
-function ShortcutsDialog(): JSX.Element {
-  return (
-    <dialog aria-labelledby="keys">
-      <h2 id="keys">Keyboard shortcuts</h2>
-      <dl>
-        <dt>← →</dt>
-        <dd>go one step back or forward</dd>
-        <dt>↑ ↓</dt>
-        <dd>move within a list</dd>
-        <dt>Enter</dt>
-        <dd>take the step, deliver the message, or expand the collapsed steps</dd>
-        <dt>Delete</dt>
-        <dd>drop the message</dd>
-        <dt>Tab</dt>
-        <dd>move to the next control</dd>
-      </dl>
-      <form method="dialog">
-        <button type="submit" class="btn">
-          Close
-        </button>
-      </form>
-    </dialog>
-  );
-}
-
-function toggleTheme(): void {
-  const { dataset } = document.documentElement;
-  const isDark =
-    (dataset['theme'] ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : '')) === 'dark';
-  dataset['theme'] = isDark ? 'light' : 'dark';
-}
-
-// `synod check` puts its table of models and traces in the page. Rendering would take it for an old part of the tree.
-const overview = document.getElementById('overview');
+if (content.place !== undefined && location.hash === '') history.replaceState(null, '', `#${content.place}`);
+restoreTheme();
+addEventListener('keydown', (event) => {
+  if (handleKey(event)) event.preventDefault();
+});
+// Rendering would take the overview for an old part of the tree.
 overview?.remove();
 render(<Page />, document.body);
-if (overview !== null) document.querySelector('main')?.before(overview);
+keepFocusInLists();

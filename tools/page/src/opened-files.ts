@@ -24,6 +24,8 @@ export function groupFiles(files: readonly OpenedFile[]): FileGroups {
   };
 }
 
+export const isSchedule = (text: string): boolean => /^\ufeff?\s*\{"schedule"/.test(text);
+
 /** Recognizes a mapping by its two required fields, so that one with a syntax error is still reported as a mapping. */
 export function isMapping({ name, text }: OpenedFile): boolean {
   return name.endsWith('.json') && /"map"\s*:\s*\d/.test(text) && /"lines"\s*:\s*\[/.test(text);

@@ -32,7 +32,9 @@ export interface EnabledStep {
   readonly occurrence?: number;
   /** The constraint that excludes this step from the model, such as `CONSTRAINT Bound`. */
   readonly excludedBy?: string;
-  /** The id of the successor state. */
+  /** Set if its state comes from a trace, in which hidden steps may precede it. */
+  readonly isObserved?: true;
+  /** The id of the successor state, or -1 if the worker has not computed it. */
   readonly to: number;
   readonly state: StateText;
 }
@@ -76,6 +78,7 @@ export interface BallotMarks {
 
 /** The enabled steps and the violated invariants of a state. */
 export interface StateInfo {
+  readonly id: number;
   /** The first few steps that change the state. */
   readonly next: readonly EnabledStep[];
   /** The numbers of steps that change the state, and that do not. */
@@ -216,4 +219,10 @@ export interface PageContent {
   readonly specification?: SpecificationViewState;
   /** The initial route, such as `stories/duel`. */
   readonly place?: string;
+}
+
+/** What the reports of Synod's own commands add. */
+export interface ReportContent extends PageContent {
+  /** The model of each trace in `judged`, if it has one, followed by the models that were checked. */
+  readonly models?: readonly (SpecificationViewState | undefined)[];
 }

@@ -1,8 +1,11 @@
 /// <reference lib="dom" />
 import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+import { onTestFinished } from 'vitest';
 
 /** Generous, because the machine may be busy. */
 const timeoutMs = 120_000;
@@ -52,6 +55,20 @@ export async function open(
   return { page, errors };
 }
 
+/** Runs a `synod` command that ends with an output option in a folder of files, and returns the page that it writes. */
+export function writeReport(
+  command: string,
+  files: { readonly [name: string]: string },
+  ...operands: readonly string[]
+): string {
+  const cwd = mkdtempSync(join(tmpdir(), 'synod-page-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const synod = join(import.meta.dirname, '../../trace/dist/main.js');
+  spawnSync(process.execPath, [synod, ...command.split(' '), 'out.html', ...operands], { cwd });
+  return join(cwd, 'out.html');
+}
+
 /** Simulates dropping files on the page. */
 export async function drop(page: Page, files: { readonly [name: string]: string }): Promise<void> {
   await page.evaluate((texts) => {
@@ -74,16 +91,34 @@ export async function expectText(page: Page, text: string): Promise<void> {
 /** Waits for an enabled button or link with this text or ARIA label, and clicks it. */
 export async function press(page: Page, text: string): Promise<void> {
   const clickIfPresent = (expected: string): boolean => {
-    const all = [...document.querySelectorAll<HTMLElement>('main button:enabled, nav a, nav button')];
+    const all = [...document.querySelectorAll<HTMLElement>('main button:enabled, main a, nav a, nav button')];
     const match =
       all.find((element) => [element.getAttribute('aria-label'), element.innerText].includes(expected)) ??
-      all.find((element) => element.innerText.includes(expected));
+      all.find((element) => element.innerText?.includes(expected));
     match?.click();
     return match !== undefined;
   };
   await page.waitForFunction(clickIfPresent, { polling: 50 }, text).catch(() => {
     throw new Error(`button "${text}" not found`);
   });
+}
+
+/** Puts the cursor of the editor at the end of a line. The editor measures its lines only once it is in view. */
+export async function goToLineEnd(page: Page, line: number): Promise<void> {
+  await page.waitForFunction(
+    (index) => {
+      const text = document.querySelectorAll('.cm-line')[index];
+      text?.scrollIntoView({ block: 'center' });
+      const number = document.querySelectorAll('.cm-lineNumbers .cm-gutterElement')[index + 1];
+      return (
+        text && number && Math.abs(text.getBoundingClientRect().top - number.getBoundingClientRect().top) < 1
+      );
+    },
+    { polling: 50 },
+    line - 1,
+  );
+  await page.click(`.cm-line:nth-child(${line})`);
+  await page.keyboard.press('End');
 }
 
 /** Presses Tab until the focused element has this text or ARIA label. */

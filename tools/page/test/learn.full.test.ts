@@ -2,7 +2,7 @@
 // @module-tag chromium
 import type { Page } from 'puppeteer-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { browsers, expectText, launch, open, tabTo } from './browsers.js';
+import { browsers, expectText, goToLineEnd, launch, open, tabTo } from './browsers.js';
 
 const [chrome] = browsers;
 
@@ -38,8 +38,7 @@ it.skipIf(chrome.path === undefined)(
     await expectText(page, '3.2 ✓');
     await page.evaluate(() => location.assign('#learn/2-consensus/consensus-next'));
     await expectText(page, 'Next == FALSE');
-    await page.click('.cm-line:nth-child(13)');
-    await page.keyboard.press('End');
+    await goToLineEnd(page, 13);
     for (const _ of 'FALSE') await page.keyboard.press('Backspace');
     await page.keyboard.type("/\\ chosen' \\in SUBSET Value\n/\\ 1 = 2");
     await expectText(page, 'False on line 14: 1 = 2');

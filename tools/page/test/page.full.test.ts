@@ -8,15 +8,15 @@ import { join } from 'node:path';
 import { readSchedule, replay } from '@synod/simulator';
 import type { Browser } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { browsers, drop, expectText, file, launch, open, press } from './browsers.js';
+import { browsers, drop, expectText, file, goToLineEnd, launch, open, press } from './browsers.js';
 import { bundleProgram, expected } from './bundled-packages.js';
 import { doors, longForgottenPromise } from './long-traces.js';
 import { modelFiles, models } from './models.js';
 
 const root = join(import.meta.dirname, '../../..');
 
-it('is a single file smaller than 2.7 MB', () => {
-  expect(readFileSync(file).length).toBeLessThan(2_700_000);
+it('is a single file smaller than 3 MB', () => {
+  expect(readFileSync(file).length).toBeLessThan(3_000_000);
 });
 
 for (const installed of browsers) {
@@ -92,12 +92,12 @@ function testPageIn(installed: (typeof browsers)[number]): void {
   });
 
   it.each([
-    ['manySteps', ['Inv is violated.', 'Set(201)', '1 of 1']],
+    ['manySteps', ['Inv is violated.', 'Set(201)', 'state 2 of 2']],
     ['manyInitialStates', ['The counterexample is an initial state.', '201 in total', 'Violation of Inv']],
     ['beyondConstraint', ['Violation of Inv', 'CONSTRAINT Small excludes this step']],
-    ['actionProperty', ['WriteOnce is violated.', '2 of 2']],
+    ['actionProperty', ['WriteOnce is violated.', 'state 3 of 3']],
     ['liveness', ['Settles is violated.', 'Next, back to state 1']],
-    ['evaluationError', ['Inconclusive: evaluation failed after 2 steps', '2 of 2']],
+    ['evaluationError', ['Inconclusive: evaluation failed after 2 steps', 'state 3 of 3']],
     ['quiz', ['No violation found in the whole model (4 states).']],
   ] as const)('shows the result of searching the model %s', async (name, texts) => {
     const { page, errors } = await open(browser, '');
@@ -136,7 +136,7 @@ function testPageIn(installed: (typeof browsers)[number]): void {
 
   it('reports a link with a step that is not enabled', async () => {
     const { page } = await open(browser, '#specification/MCPaxosTiny/0/Phase1a(0)/Phase2b(a1)');
-    await expectText(page, 'Step 2, Phase2b(a1), is not enabled');
+    await expectText(page, 'Phase2b(a1) is not enabled in state 2');
   });
 
   it('gives the verdict on a trace with many ballots without waiting for the search for missing events', async () => {
@@ -152,7 +152,8 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     const dir = mkdtempSync(join(tmpdir(), 'synod-page-'));
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const broken = join(dir, 'broken.html');
-    const content = '<script type="application/json" id="content">{"judged":[{}]}</script>';
+    const content =
+      '<script type="application/json" id="content">{"judged":[{"report":{"against":""}}]}</script>';
     writeFileSync(broken, readFileSync(file, 'utf8').replace('<body>', `<body>${content}`));
     const { page } = await open(browser, '', broken);
     await expectText(page, 'This view cannot be shown');
@@ -167,18 +168,17 @@ function testPageIn(installed: (typeof browsers)[number]): void {
       'User.cfg': 'INIT Init NEXT Next CONSTANT N = 1',
     });
     await expectText(page, 'No enabled step changes the state.');
-    await press(page, 'Edit');
-    const type = async (name: string, linesUp: number, text: string): Promise<void> => {
-      await (await page.waitForSelector(`[aria-label="${name}"]`))?.click();
-      for (let line = 0; line < linesUp; line++) await page.keyboard.press('ArrowUp');
-      await page.keyboard.press('End');
+    const type = async (name: string, line: number, text: string): Promise<void> => {
+      await press(page, name);
+      await page.waitForSelector(`[aria-label="${name}"]`);
+      await goToLineEnd(page, line);
       await page.keyboard.type(text);
     };
-    await type('User.tla', 2, ' \\/ x = 0');
+    await type('User.tla', 4, ' \\/ x = 0');
     await expectText(page, 'Other initial states');
-    await type('User.cfg', 0, '7');
+    await type('User.cfg', 1, '7');
     await page.waitForFunction(() =>
-      /17/.test(document.querySelector<HTMLElement>('.three-columns')?.innerText ?? ''),
+      /17/.test(document.querySelector<HTMLElement>('.selected-step')?.innerText ?? ''),
     );
     await expectText(page, 'Other initial states');
   });
@@ -205,7 +205,7 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     await expectText(page, 'Large, step by step.');
     await expectText(page, 'Enabled steps');
     await press(page, 'Next');
-    await expectText(page, '1 of 1');
+    await expectText(page, 'state 2 of 2');
   });
 
   it('runs a cluster and saves a replayable schedule', async () => {
@@ -277,7 +277,8 @@ function testPageIn(installed: (typeof browsers)[number]): void {
   it('can be used with the keyboard alone', async () => {
     const { page } = await open(browser, '#specification');
     // The graph renders last, and adds the last tab stop.
-    await expectText(page, 'up to three steps ahead');
+    await expectText(page, 'Can still be decided');
+    await page.waitForSelector('.valence-graph');
     expect(
       await page.$$eval('.valence-graph a', (all) => all.filter((link) => link.tabIndex === 0).length),
     ).toBe(1);
@@ -288,9 +289,9 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     await page.keyboard.press('ArrowDown');
     expect(await focused()).toContain('ballot 1 starts');
     await page.keyboard.press('Enter');
-    await expectText(page, '1 of 1');
+    await expectText(page, 'state 2 of 2');
     await page.keyboard.press('ArrowLeft');
-    await expectText(page, '0 of 1');
+    await expectText(page, 'state 1 of 2');
     await page.keyboard.press('?');
     await expectText(page, 'drop the message');
   });
@@ -310,7 +311,7 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     await drop(page, { [`${hostile}.ndjson`]: [header, ...lines].join('\n') });
     await expectText(page, `Line 10 of ${hostile}`);
     expect(await page.evaluate(() => [document.title, document.querySelectorAll('img').length])).toEqual([
-      'Synod',
+      `${hostile}.ndjson – Traces – Synod`,
       0,
     ]);
     expect(errors).toEqual([]);

@@ -1,13 +1,8 @@
 // @module-tag chromium
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { browsers, expectText, launch, open, press } from './browsers.js';
+import { browsers, drop, expectText, launch, open, press, writeReport } from './browsers.js';
 
-const synod = join(import.meta.dirname, '../../trace/dist/main.js');
 const acceptors = ['a', 'b', 'c'];
 const header = { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors } };
 const trace = (events: readonly object[]) =>
@@ -33,17 +28,19 @@ describe.skipIf(browsers[0].path === undefined)('a run of the Paxos kit', () => 
   });
   afterAll(async () => browser.close());
 
+  /** The command `drop` leaves the validation to the page. */
   async function show(command: string, files: Record<string, string>) {
-    const cwd = mkdtempSync(join(tmpdir(), 'synod-page-'));
-    onTestFinished(() => rmSync(cwd, { recursive: true }));
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-    spawnSync(process.execPath, [synod, ...command.split(' '), 'out.html', ...Object.keys(files)], { cwd });
-    const { page, errors } = await open(browser, '', join(cwd, 'out.html'));
+    const { page, errors } = await open(
+      browser,
+      '',
+      command === 'drop' ? undefined : writeReport(command, files, ...Object.keys(files)),
+    );
+    if (command === 'drop') await drop(page, files);
     onTestFinished(() => expect(errors).toEqual([]));
     return page;
   }
 
-  it.each(['validate --strict --html', 'page --out'])('is shown whole by %s', async (command) => {
+  it.each(['validate --strict --html', 'page --out', 'drop'])('is shown whole by %s', async (command) => {
     const page = await show(command, { 'bad.ndjson': ignoredVote(100) });
     await expectText(page, 'line 605 of 667');
     await expectText(page, 'show 591 steps');
@@ -63,24 +60,27 @@ describe.skipIf(browsers[0].path === undefined)('a run of the Paxos kit', () => 
     await expectText(page, 'line 7 of 102067');
   });
 
-  it('has the members, ballots and values of its own group, with a file per node', async () => {
-    const value = '</script><img>';
-    const group = 'g';
-    const events = [
-      ...each('PromiseAll', acceptors, { group: 'other', ballot: [99, 'a'] }),
-      ...each('Configure', ['c', 'd'], { group, slot: 1, acceptors: ['c', 'd'] }),
-      ...each('PromiseAll', ['c', 'd'], { group, ballot: [9, 'c'] }),
-      ...each('Propose', ['c'], { group, slot: 1, ballot: [9, 'c'], value }),
-      ...each('PromiseAll', ['d'], { group, ballot: [10, 'd'] }),
-      ...each('Accept', ['c', 'd'], { group, slot: 1, ballot: [9, 'c'], value }),
-    ];
-    const fileOf = (node: string) => [
-      `${node}.ndjson`,
-      trace(events.filter(({ params }) => params.node === node)),
-    ];
-    const page = await show('page --out', Object.fromEntries([...acceptors, 'd'].map(fileOf)));
-    await expectText(page, 'A quorum is any 2 of c, d.');
-    expect(await textsOf(page, '.header-row .started')).toEqual([`[9,"c"]"${value}"`, '[10,"d"]']);
-    expect(await textsOf(page, '.failing .number')).toEqual(['d.ndjson:5']);
-  });
+  it.each(['page --out', 'drop'])(
+    'has the members, ballots and values of its own group, with a file per node: %s',
+    async (command) => {
+      const value = '</script><img>';
+      const group = 'g';
+      const events = [
+        ...each('PromiseAll', acceptors, { group: 'other', ballot: [99, 'a'] }),
+        ...each('Configure', ['c', 'd'], { group, slot: 1, acceptors: ['c', 'd'] }),
+        ...each('PromiseAll', ['c', 'd'], { group, ballot: [9, 'c'] }),
+        ...each('Propose', ['c'], { group, slot: 1, ballot: [9, 'c'], value }),
+        ...each('PromiseAll', ['d'], { group, ballot: [10, 'd'] }),
+        ...each('Accept', ['c', 'd'], { group, slot: 1, ballot: [9, 'c'], value }),
+      ];
+      const fileOf = (node: string) => [
+        `${node}.ndjson`,
+        trace(events.filter(({ params }) => params.node === node)),
+      ];
+      const page = await show(command, Object.fromEntries([...acceptors, 'd'].map(fileOf)));
+      await expectText(page, 'A quorum is any 2 of c, d.');
+      expect(await textsOf(page, '.header-row .started')).toEqual([`[9,"c"]"${value}"`, '[10,"d"]']);
+      expect(await textsOf(page, '.failing .number')).toEqual(['d.ndjson:5']);
+    },
+  );
 });

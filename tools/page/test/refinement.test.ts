@@ -1,24 +1,27 @@
 import { describe, expect, it } from 'vitest';
-import { firstFailure, imageText, levelTitle, runSummary } from '../src/refinement/describe.js';
-import { distinction } from '../src/refinement/distinguish.js';
-import { exampleRun, formatRefinementRoute, parseRefinementRoute } from '../src/refinement/route.js';
-import { weakenedModel } from '../src/refinement/weaken.js';
+import { firstFailure, imageText, levelTitle, runSummary } from '../src/run/describe.js';
+import { distinction } from '../src/run/distinguish.js';
+import { exampleRun } from '../src/run/examples.js';
 import type { ModelSource } from '../src/types.js';
+import { Explainer } from '../src/worker/explain.js';
 import { ModelSession } from '../src/worker/model-session.js';
-import { mapStep, openRefinements } from '../src/worker/refinement.js';
+import { explainRun } from './explain-run.js';
 import { bundled } from './models.js';
 import { door, ring } from './refinement-models.js';
 
+const openRefinements = async (source: ModelSource) => (await Explainer.open(source)).outline;
+
 async function follow(source: ModelSource, path: readonly string[], removed: readonly string[] = []) {
-  const info = await openRefinements(source);
-  const run = (await ModelSession.open(weakenedModel(source, info, removed))).replay({ path });
-  expect(run).toHaveLength(path.length);
-  const images = run.map(({ state }, index) => mapStep(run[index - 1]?.state, state));
-  return { info, images, texts: images.map((row) => row.map(imageText).join(' | ')) };
+  const { outline: info, steps } = await explainRun(source, path, removed);
+  const images = steps.map((step) => step.images);
+  return { info, steps, images, texts: images.map((row) => row.map(imageText).join(' | ')) };
 }
 
 it('maps six steps of Paxos to four of Voting and one of Consensus, with witnesses', async () => {
-  const { info, images, texts } = await follow(bundled.source('MCPaxosTiny'), exampleRun('MCPaxosTiny'));
+  const { info, steps, images, texts } = await follow(
+    bundled.source('MCPaxosTiny'),
+    exampleRun('MCPaxosTiny'),
+  );
   expect(texts).toEqual([
     'initial state | initial state',
     'stutters | stutters',
@@ -28,7 +31,7 @@ it('maps six steps of Paxos to four of Voting and one of Consensus, with witness
     'VoteFor(a1, 0, v1) | stutters',
     'VoteFor(a2, 0, v1) | Next',
   ]);
-  expect(runSummary(info, images)).toBe('6 steps of Paxos are 4 steps of Voting and 1 step of Consensus.');
+  expect(runSummary(info, steps)).toBe('6 steps of Paxos are 4 steps of Voting and 1 step of Consensus.');
   expect(images[6]?.[0]?.conditions.at(-1)).toMatchObject({
     text: '\\E Q \\in Quorum : ShowsSafeAt(Q, b, v)',
     witness: 'Q = {a1, a2}, c = -1',
@@ -38,6 +41,8 @@ it('maps six steps of Paxos to four of Voting and one of Consensus, with witness
     'Phase2a.1',
     'Phase2a.2',
     'Phase2a.3',
+    'Phase2a.3.1',
+    'Phase2a.3.2',
     'Phase2b.1',
   ]);
 });
@@ -78,19 +83,19 @@ describe("a user's module", () => {
     'A!Init /\\ [][A!Next]_(x \\div 2)',
     '\\A k \\in {2} : P(x \\div k)!Init /\\ [][UNCHANGED (x \\div k) \\/ P(x \\div k)!Next]_x',
   ])('follows %s, and blames the false guard of the attempted action', async (property) => {
-    const { info, images, texts } = await follow(model(`R == ${property}`), fourSteps, ['Next.1']);
+    const { info, steps, images, texts } = await follow(model(`R == ${property}`), fourSteps, ['Next.1']);
     expect(texts).toEqual(['initial state', 'stutters', 'Inc(1)', 'stutters', 'no counterpart']);
-    expect(firstFailure(info, images)?.text).toBe('Step 4 has no counterpart in A.');
+    expect(firstFailure(info, steps)?.text).toBe('The step to state 5 has no counterpart in A.');
     expect(images[4]?.[0]).toMatchObject({ label: 'Inc(1)', conditions: [{ text: 'y < 1' }] });
   });
 
   it.each([
     ['P(x + 1)!Spec', 'The initial state has no counterpart in A.'],
-    ['[][A!Next]_x', 'Step 1 has no counterpart in A.'],
-    ['P(<<0>>[x + 1])!Spec', 'Step 1 cannot be evaluated in A.'],
+    ['[][A!Next]_x', 'The step to state 2 has no counterpart in A.'],
+    ['P(<<0>>[x + 1])!Spec', 'The step to state 2 cannot be evaluated in A.'],
   ])('does not pass %s', async (property, text) => {
-    const { info, images } = await follow(model(`R == ${property}`), ['0', 'Next']);
-    expect(firstFailure(info, images)?.text).toBe(text);
+    const { info, steps } = await follow(model(`R == ${property}`), ['0', 'Next']);
+    expect(firstFailure(info, steps)?.text).toBe(text);
   });
 
   it.each([
@@ -148,8 +153,8 @@ it('tells steps with the same label apart', async () => {
 it.each(bundled.modelGroups[0]?.models.filter(({ root }) => root !== 'MCConsensus') ?? [])(
   'opens $title with a run that chooses a value',
   async ({ root }) => {
-    const { info, images } = await follow(bundled.source(root), exampleRun(root));
-    expect(firstFailure(info, images)).toBeUndefined();
+    const { info, steps, images } = await follow(bundled.source(root), exampleRun(root));
+    expect(firstFailure(info, steps)).toBeUndefined();
     const moved = info.levels.filter((_, level) => images.some((row) => row[level]?.kind === 'step'));
     expect(moved.map(({ module }) => module)).toContain('Consensus');
   },
@@ -171,9 +176,4 @@ it('shows a transcription only for the bundled text of a module', () => {
   const source = bundled.source('MCPaxosTiny');
   expect(bundled.transcription(source, 'Paxos', 'votes')).toMatch(/^const votes/);
   expect(bundled.transcription({ ...source, files: { 'Paxos.tla': '' } }, 'Paxos', 'votes')).toBeUndefined();
-});
-
-it('keeps the run, the position and the switches in the route', () => {
-  const route = { root: 'M', removed: ['A.1', 'B.2'], position: 1, path: ['0', 'A(1)~1', 'B'] };
-  expect(parseRefinementRoute(formatRefinementRoute(route), 'Other')).toEqual(route);
 });

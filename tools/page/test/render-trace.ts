@@ -1,9 +1,12 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { groupFiles } from '../src/opened-files.js';
-import type { OpenedFile, ValidatedTrace } from '../src/types.js';
-import { TracesView } from '../src/views/traces.js';
+import type { OpenedFile, SpecificationViewState, ValidatedTrace } from '../src/types.js';
+import { SpecificationView } from '../src/views/specification.js';
+import { TraceResult } from '../src/views/traces.js';
 import { validateTraceFiles } from '../src/worker/validate-trace.js';
+import { libraryOf } from '../src/workspace/library.js';
+import { entryWorkspace } from '../src/workspace/workspace.js';
 import { bundled } from './models.js';
 
 export const ignore = (): void => {};
@@ -27,6 +30,15 @@ export async function open(texts: {
   const result = await validateTraceFiles(bytes, bundled.sourceForFiles(files), { mapping });
   return {
     result,
-    html: render(h(TracesView, { bundled, selection: { results: [result] }, openSpecification: ignore })),
+    html: render(h(TraceResult, { result, controls: {} })),
   };
+}
+
+/** Renders a behaviour as a report does before its specification has been compiled. */
+export function showReport(specification: SpecificationViewState): string {
+  const library = libraryOf({ specification }, bundled);
+  const place = { view: 'specification', route: [], workspace: entryWorkspace(library, 0) };
+  const navigation = { ...place, update: ignore, open: ignore, setRoute: ignore, linkTo: () => '#' };
+  const idle = { isRunning: false };
+  return render(h(SpecificationView, { library, navigation, search: idle, validation: idle }));
 }

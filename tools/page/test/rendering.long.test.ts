@@ -3,11 +3,12 @@ import fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
+import { DisabledSteps } from '../src/run/next-steps.js';
 import type { EnabledStep } from '../src/types.js';
-import { ExplorerView } from '../src/views/specification.js';
+import { Explainer } from '../src/worker/explain.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { bundled } from './models.js';
-import { filesOf, ignore, ndjson, open, redRows } from './render-trace.js';
+import { filesOf, ndjson, open, redRows, showReport } from './render-trace.js';
 
 describe('generated specifications and traces', () => {
   const awkwardNames = fc.oneof(
@@ -72,21 +73,20 @@ Next == \\E n \\in Node : ${action}(n)
         expect(result.report.verdict, result.report.reason).toBe(diverges ? 'diverges' : 'conforms');
         expect(redRows(html)).toEqual(diverges ? [events.length + 1] : []);
 
-        const session = await ModelSession.open(bundled.sourceForFiles(filesOf(files)));
-        const openedModel = session.info;
-        const run = [...openedModel.initial, ...session.inspect(0).next.slice(0, 1)];
-        const state = run[1] as EnabledStep;
-        const details = { ...session.inspect(state.to), disabled: session.disabledSteps(state.to) };
-        const controls = { goTo: ignore, takeStep: ignore, replay: ignore };
-        const search = { progress: undefined, result: undefined, start: ignore, stop: ignore, clear: ignore };
-        const idle = { problem: undefined, search, resultDisplay: undefined, activity: undefined };
-        const explorerHtml = render(
-          h(ExplorerView, {
-            state,
-            explorer: { openedModel, run, position: 1, details, ...controls, ...idle },
-          }),
-        );
-        expect(explorerHtml.match(/<details/g)).toHaveLength(1);
+        const source = bundled.sourceForFiles(filesOf(files));
+        const session = await ModelSession.open(source);
+        const [first, step] = [session.info.initial[0], session.inspect(0).next[0]] as [
+          EnabledStep,
+          EnabledStep,
+        ];
+        const id = session.idOf(step.state);
+        expect(id).toBe(step.to);
+        const details = { ...session.inspect(id), disabled: session.disabledSteps(id) };
+        expect(render(h(DisabledSteps, { state: step.state, details })).match(/<details/g)).toHaveLength(1);
+        const { definitions } = (await Explainer.open(source)).explain(first.state, step);
+        expect(definitions.map(({ name }) => name)).toEqual([action]);
+        const report = showReport({ source, path: ['', step.label], states: [first.state, step.state] });
+        expect(report).toContain('state 2 of 2');
       },
     );
     await fc.assert(property, { seed: 44, numRuns: 60 });

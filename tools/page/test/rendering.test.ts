@@ -4,12 +4,11 @@ import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { traceRows } from '../src/describe/trace.js';
-import type { SpecificationViewState, Violation } from '../src/types.js';
-import { CounterexampleView } from '../src/views/counterexample.js';
+import type { Violation } from '../src/types.js';
 import { StoriesView } from '../src/views/stories.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { bundled } from './models.js';
-import { filesOf, headingOf, ignore, ndjson, open, redRows } from './render-trace.js';
+import { filesOf, headingOf, ignore, ndjson, open, redRows, showReport } from './render-trace.js';
 
 const desk = `---- MODULE Desk ----
 CONSTANT User
@@ -139,15 +138,13 @@ describe('opened files', () => {
 });
 
 describe('a counterexample', () => {
-  const viewState: SpecificationViewState = {
-    source: { root: 'Wait', files: {}, cfg: '' },
-    path: ['', 'Ask', 'Retry'],
-    states: [{ pc: '"idle"' }, { pc: '"wait"' }, { pc: '"backoff"' }],
-  };
-  const show = (overrides: Partial<Violation>): string => {
-    const violation = { headline: 'Served is violated.', conditions: [], reasons: [], ...overrides };
-    return render(h(CounterexampleView, { viewState, violation, openSpecification: ignore }));
-  };
+  const show = (overrides: Partial<Violation>): string =>
+    showReport({
+      source: { root: 'Wait', files: {}, cfg: '' },
+      path: ['', 'Ask', 'Retry'],
+      states: [{ pc: '"idle"' }, { pc: '"wait"' }, { pc: '"backoff"' }],
+      violation: { headline: 'Served is violated.', conditions: [], reasons: [], ...overrides },
+    });
 
   it('marks its last step', () => {
     const html = show({});

@@ -1,7 +1,7 @@
 // Runs the module on one slot. Its steps are memoized, because most slots of a run go through the same few states.
 
 import { join } from 'node:path';
-import { compileModel, type Engine, type Evaluator, evaluator } from '@synod/compiler';
+import { compileModel, type Engine, type Evaluator, evaluator, type Modules } from '@synod/compiler';
 import { type EngineHeap, heapOf } from '@synod/compiler/internal';
 import type { Project } from '@synod/models/internal';
 import {
@@ -14,7 +14,7 @@ import {
   withRelativePath,
 } from '@synod/state-space/internal';
 import { openModule } from '@synod/state-space/node/internal';
-import { key, parseConfig, parseValue, set, type TlaValue } from '@synod/tla';
+import { type Config, key, parseConfig, parseValue, set, type TlaValue } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { type Action, signatures } from './lines.js';
 import { type RuleName, rules } from './rules.js';
@@ -51,12 +51,15 @@ export interface SlotState {
 
 export type ModelLoader = (constants: { readonly [name: string]: TlaValue }) => SlotModel;
 
-/** Loads the module. Runs share a compiled model if their constants differ only in names. */
 export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache): Promise<ModelLoader> {
   const file = join(specs, `${root}.tla`);
   const cfg = join(specs, `${root}.cfg`);
   const { modules } = await openModule(file, undefined, undefined, cache);
-  const base = parseConfig(await readText(cfg), cfg);
+  return observedPaxosLoader(modules, parseConfig(await readText(cfg), cfg));
+}
+
+/** Runs share a compiled model if their constants differ only in names. */
+export function observedPaxosLoader(modules: Modules, base: Config): ModelLoader {
   const models = new Map<string, SlotModel>();
   return (own) => {
     if (models.size > 32) models.clear();

@@ -38,7 +38,7 @@ export function ViewHeader(props: {
   );
 }
 
-interface StepperProps {
+export interface StepperProps {
   readonly position: number;
   readonly lastPosition: number;
   /** Describes the current position. Defaults to "`position` of `lastPosition`". */

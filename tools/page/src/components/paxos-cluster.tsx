@@ -338,7 +338,7 @@ function InFlightMessage({
       </button>
       <button
         type="button"
-        aria-label={`duplicate "${text}" from ${from} to ${to}`}
+        aria-label={`×2: duplicate "${text}" from ${from} to ${to}`}
         onClick={() => applyMove({ move: 'duplicate', ...selector })}
       >
         ×2

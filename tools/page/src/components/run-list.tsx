@@ -1,5 +1,5 @@
 import { thousands } from '@synod/tla';
-import type { JSX } from 'preact';
+import type { JSX, RefObject } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Marker } from '../describe/step.js';
 import { colourClass } from './ballot-diagram.js';
@@ -22,6 +22,8 @@ export interface RunRow {
   readonly brokenPromiseRow?: number | undefined;
   /** `heard`: in the causal past of the failing step. `not heard`: concurrent, and would have allowed it. */
   readonly causality?: 'heard' | 'not heard';
+  /** Further lines, such as the value of an expression. */
+  readonly notes?: readonly { readonly text: string; readonly isError: boolean }[];
 }
 
 interface RunProps {
@@ -39,10 +41,13 @@ interface RunProps {
   readonly goTo: (position: number) => void;
 }
 
+/** The height of a row with one line. A row grows with its text. */
 const rowHeight = 31;
 const laneWidth = 22;
 /** Extra rows rendered above and below the viewport, so that scrolling shows no gap. */
 const overscanRows = 12;
+/** A shorter list is rendered whole, because the rows that are left out are taken to have one line. */
+const maxWholeItems = 200;
 /** A list with more rows than this gets its own scroll bar. */
 export const maxUnscrolledRows = 40;
 const noFolds: readonly Fold[] = [];
@@ -58,10 +63,10 @@ export function lineText(row: RunRow | undefined, word = 'line'): string {
 }
 
 function longest(rows: readonly RunRow[], textOf: (row: RunRow) => string): number {
-  return rows.reduce((most, row) => Math.max(most, textOf(row).length), 4);
+  return rows.reduce((most, row) => Math.max(most, textOf(row).length), 3);
 }
 
-/** Estimates the width at which no row is cut, in rem. */
+/** Estimates the width at which no row wraps, in rem. */
 export function runWidth(rows: readonly RunRow[]): number {
   const characters =
     longest(rows, placeOf) + longest(rows, ({ description, causality = '' }) => causality + description);
@@ -80,16 +85,13 @@ export function RunList(props: RunProps): JSX.Element {
   );
   const container = useRef<HTMLDivElement>(null);
   const isLong = rows.length > maxUnscrolledRows;
-  const first = isLong ? Math.max(0, Math.floor(top / rowHeight) - overscanRows) : 0;
-  const renderedItems = items.slice(first, first + maxUnscrolledRows + 2 * overscanRows);
-  useLayoutEffect(() => {
-    const element = container.current;
-    if (element === null || !isLong) return;
-    const y = (itemIndexByRow[position - 1] ?? 0) * rowHeight;
-    const visibleHeight = element.clientHeight - (element.firstElementChild?.clientHeight ?? 0) - rowHeight;
-    if (y < element.scrollTop || y > element.scrollTop + visibleHeight)
-      element.scrollTop = y - element.clientHeight / 2;
-  }, [position, isLong]);
+  const count = items.length > maxWholeItems ? maxUnscrolledRows + 2 * overscanRows : items.length;
+  const first = Math.max(0, Math.min(Math.floor(top / rowHeight) - overscanRows, items.length - count));
+  const renderedItems = items.slice(first, first + count);
+  const tops = useItemTops(container);
+  const itemY = (index: number): number => (tops[index - first] ?? index * rowHeight) + rowHeight / 2;
+  const noteCount = useMemo(() => rows.reduce((sum, { notes }) => sum + (notes?.length ?? 0), 0), [rows]);
+  useCurrentInView(container, `${position} ${noteCount}`, (itemIndexByRow[position - 1] ?? 0) * rowHeight);
   const toggle = (fold: Fold): void =>
     setOpenFolds(
       isOpen(openFolds, fold)
@@ -111,39 +113,68 @@ export function RunList(props: RunProps): JSX.Element {
           </span>
         ))}
       </div>
-      <ol style={`height: ${items.length * rowHeight}px`}>
-        <RunLanes {...{ rows, itemIndexByRow, lanes, values, renderedItems, first, position }} />
-        {loopStart !== undefined && <LoopArrow from={rows.length - 1} to={loopStart} />}
-        {renderedItems.map((item, index) =>
-          typeof item === 'number' ? (
-            <RunItem
-              key={item}
-              {...{ position, goTo }}
-              row={rows[item] as RunRow}
-              rowIndex={item}
-              itemIndex={first + index}
-            />
-          ) : (
-            <FoldItem
-              key={`fold ${item.first}`}
-              {...{ rows, toggle }}
-              fold={item}
-              isExpanded={isOpen(openFolds, item)}
-              itemIndex={first + index}
-            />
-          ),
-        )}
-      </ol>
+      <div class="rows">
+        <RunLanes {...{ rows, itemIndexByRow, lanes, values, renderedItems, first, position, itemY }} />
+        {loopStart !== undefined && <LoopArrow bottom={itemY(rows.length - 1)} top={itemY(loopStart)} />}
+        <ol style={`padding: ${first * rowHeight}px 0 ${(items.length - first - count) * rowHeight}px`}>
+          {renderedItems.map((item) =>
+            typeof item === 'number' ? (
+              <RunItem key={item} {...{ position, goTo }} row={rows[item] as RunRow} rowIndex={item} />
+            ) : (
+              <FoldItem
+                key={`fold ${item.first}`}
+                {...{ rows, toggle }}
+                fold={item}
+                isExpanded={isOpen(openFolds, item)}
+              />
+            ),
+          )}
+        </ol>
+      </div>
     </div>
   );
 }
 
+/** Measures where the rendered items begin. That depends on how their text wraps. */
+function useItemTops(container: RefObject<HTMLElement | null>): readonly number[] {
+  const [tops, setTops] = useState<readonly number[]>([]);
+  const measure = (): void => {
+    const measured = Array.from(
+      container.current?.querySelectorAll('li') ?? [],
+      ({ offsetTop }) => offsetTop,
+    );
+    setTops((known) => (known.join() === measured.join() ? known : measured));
+  };
+  useLayoutEffect(measure);
+  useLayoutEffect(() => {
+    addEventListener('resize', measure);
+    return () => removeEventListener('resize', measure);
+  }, []);
+  return tops;
+}
+
+/**
+ * Scrolls to the current row: first to its estimated top, if it is not rendered.
+ *
+ * @param version changes when the row does, or moves for another reason than the user's scrolling or folding
+ */
+function useCurrentInView(container: RefObject<HTMLElement | null>, version: string, estimate: number): void {
+  const shown = useRef('');
+  useLayoutEffect(() => {
+    const list = container.current;
+    if (!list || shown.current === version) return;
+    const row = list.querySelector<HTMLElement>('[aria-current]');
+    if (row || estimate === 0) shown.current = version;
+    const [y, height] = [row?.offsetTop ?? estimate, row?.offsetHeight ?? rowHeight];
+    const visibleHeight = list.clientHeight - (list.firstElementChild?.clientHeight ?? 0) - height;
+    if (y < list.scrollTop || y > list.scrollTop + visibleHeight) list.scrollTop = y - visibleHeight / 2;
+  });
+}
+
 /** An arrow from one row back to an earlier one. */
-function LoopArrow({ from, to }: { from: number; to: number }): JSX.Element {
-  const [top, bottom] = [rowHeight / 2, (from - to + 0.5) * rowHeight];
-  const [width, height] = [laneWidth + 4, bottom + top];
+function LoopArrow({ top, bottom }: { top: number; bottom: number }): JSX.Element {
   return (
-    <svg class="loop" role="img" aria-label="loop" {...{ width, height }} style={`top: ${to * rowHeight}px`}>
+    <svg class="loop" role="img" aria-label="loop" width={laneWidth + 4} height={bottom + rowHeight / 2}>
       <path d={`M22 ${bottom}H12q-8 0 -8 -8V${top + 8}q0 -8 8 -8H22m-6 -5l6 5l-6 5`} />
     </svg>
   );
@@ -152,28 +183,28 @@ function LoopArrow({ from, to }: { from: number; to: number }): JSX.Element {
 interface ItemProps extends Pick<RunProps, 'position' | 'goTo'> {
   readonly row: RunRow;
   readonly rowIndex: number;
-  readonly itemIndex: number;
 }
 
-function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.Element {
-  const { marker, description, label, causality } = row;
+function RunItem({ row, rowIndex, position, goTo }: ItemProps): JSX.Element {
+  const { marker, description, label, causality, notes = [] } = row;
   const kind =
     marker === 'rejected' ? 'failing' : rowIndex >= position || marker === 'unchecked' ? 'future' : '';
   return (
-    <li
-      class={kind}
-      style={`top: ${itemIndex * rowHeight}px`}
-      aria-current={rowIndex === position - 1 ? 'step' : undefined}
-    >
+    <li class={kind} aria-current={rowIndex === position - 1 ? 'step' : undefined}>
       <button type="button" onClick={() => goTo(rowIndex + 1)}>
         <span class="number">{placeOf(row)}</span>
-        <span class="description" title={description}>
+        <span class="description">
           {causality !== undefined && (
             <span class={causality === 'heard' ? 'heard' : 'unheard'}>{causality}</span>
           )}
           {description}
         </span>
         {label !== description && !description.includes(label) && <code>{label.replace(/\(.*/, '')}</code>}
+        {notes.map(({ text, isError }) => (
+          <small key={text} class={isError ? 'violation' : ''}>
+            {text}
+          </small>
+        ))}
       </button>
     </li>
   );
@@ -181,15 +212,14 @@ function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.E
 
 interface FoldProps extends Pick<RunProps, 'rows'> {
   readonly fold: Fold;
-  readonly itemIndex: number;
   readonly isExpanded: boolean;
   readonly toggle: (fold: Fold) => void;
 }
 
-function FoldItem({ rows, fold, itemIndex, isExpanded, toggle }: FoldProps): JSX.Element {
+function FoldItem({ rows, fold, isExpanded, toggle }: FoldProps): JSX.Element {
   const { first, last } = fold;
   return (
-    <li class="fold future" style={`top: ${itemIndex * rowHeight}px`}>
+    <li class="fold future">
       <button type="button" aria-expanded={isExpanded} onClick={() => toggle(fold)}>
         <span class="number" aria-hidden="true">
           {isExpanded ? '–' : '+'}
@@ -217,11 +247,14 @@ interface LanesProps extends Pick<RunProps, 'rows' | 'position' | 'values'> {
   /** The rendered items. `first` is the index of the first one. */
   readonly renderedItems: readonly (number | Fold)[];
   readonly first: number;
+  /** The middle of the first line of an item. */
+  readonly itemY: (index: number) => number;
 }
 
 function RunLanes(props: LanesProps): JSX.Element {
-  const { lanes, renderedItems, first } = props;
-  const [width, y, height] = [lanes.length * laneWidth, first * rowHeight, renderedItems.length * rowHeight];
+  const { lanes, renderedItems, first, itemY } = props;
+  const [width, y] = [lanes.length * laneWidth, first * rowHeight];
+  const height = Math.max(0, itemY(first + renderedItems.length - 1) + rowHeight / 2 - y);
   return (
     <svg
       aria-hidden="true"
@@ -248,11 +281,12 @@ function RowMarker({
   lanes,
   values,
   position,
+  itemY,
 }: LanesProps & { rowIndex: number }): JSX.Element | null {
   const row = rows[rowIndex] as RunRow;
   const lane = lanes.indexOf(row.lane);
   if (lane < 0) return null;
-  const rowY = (index: number): number => ((itemIndexByRow[index] as number) + 0.5) * rowHeight;
+  const rowY = (index: number): number => itemY(itemIndexByRow[index] as number);
   const [x, y] = [laneX(lane), rowY(rowIndex)];
   const from = (other: number): string => {
     const start = lanes.indexOf((rows[other] as RunRow).lane);

@@ -1,9 +1,10 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { setDiagnostics } from '@codemirror/lint';
 import { EditorState } from '@codemirror/state';
-import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { splitSyntax } from '../syntax.js';
 import type { Problem } from '../types.js';
 import { bulletIndentation } from './bullet-indentation.js';
 
@@ -33,6 +34,15 @@ function newlineBelowBullet(editor: EditorView): boolean {
   return true;
 }
 
+function syntaxMarks({ doc }: EditorState): DecorationSet {
+  let end = 0;
+  const marks = splitSyntax(doc.toString(), 'tla').flatMap(({ text, kind }) => {
+    end += text.length;
+    return kind === undefined ? [] : Decoration.mark({ class: kind }).range(end - text.length, end);
+  });
+  return Decoration.set(marks);
+}
+
 /** An editor for one file, which highlights the location of an error. */
 export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
@@ -43,16 +53,25 @@ export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.
   useEffect(() => {
     if (container.current === null) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const listener = EditorView.updateListener.of(({ docChanged, state }) => {
+    const flush = (): void => {
+      if (timer === undefined) return;
+      clearTimeout(timer);
+      timer = undefined;
+      latestOnChange.current(editor.state.doc.toString());
+    };
+    const listener = EditorView.updateListener.of(({ docChanged }) => {
       if (!docChanged) return;
       clearTimeout(timer);
-      timer = setTimeout(() => latestOnChange.current(state.doc.toString()), debounceMs);
+      timer = setTimeout(flush, debounceMs);
     });
     const extensions = [
       lineNumbers(),
+      EditorView.lineWrapping,
+      /\.(?:tla|cfg)$/.test(file) ? EditorView.decorations.compute(['doc'], syntaxMarks) : [],
       history(),
       keymap.of([{ key: 'Enter', run: newlineBelowBullet }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': file, tabindex: '0' }),
+      EditorView.domEventHandlers({ blur: flush }),
       listener,
     ];
     const editor = new EditorView({

@@ -35,6 +35,11 @@ export function violatedInvariant({ invariants }: TraceReport): InvariantReport 
   return invariants?.find(({ status }) => status === 'violated');
 }
 
+/** A violated invariant counts even if the command did not enforce it. */
+export function isViolation(report: TraceReport): boolean {
+  return report.verdict === 'diverges' || violatedInvariant(report) !== undefined;
+}
+
 /** The index of the first step that results in an invariant violation, or -1. */
 export function violatingStep({ report, steps }: ValidatedTrace): number {
   const violated = violatedInvariant(report);

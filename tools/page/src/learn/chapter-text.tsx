@@ -1,6 +1,7 @@
 import { Marked } from 'marked';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { type Language, splitSyntax } from '../syntax.js';
 
 /** The views that show the bundled specifications that chapters link to. */
 const specifications: { readonly [file: string]: string } = {
@@ -13,13 +14,32 @@ const specifications: { readonly [file: string]: string } = {
 function routeOf(href: string, text: string): string | undefined {
   const [path = ''] = href.split('#');
   if (/^[\w-]+\.md$/.test(path)) return `#learn/${path.replace(/\.md$/, '')}`;
-  if (text === 'refinement view') return '#refinement/MCPaxosTiny';
+  if (text === 'example run') return '#refinement/MCPaxosTiny';
   const model = specifications[path.replace('../../specs/', '')];
   return model && `#specification/${model}`;
 }
 
+const languages: { readonly [name: string]: Language } = { tla: 'tla', ts: 'typeScript' };
+
+const escapeHtml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+
+/** A line that is too long continues below its own start, so that the columns of the other lines keep their meaning. */
+function codeLine(line: string, lang: string | undefined): string {
+  const language = languages[lang?.split(' ')[0] ?? ''];
+  const parts = language === undefined ? [{ text: line }] : splitSyntax(line, language);
+  const html = parts.map(({ text, kind }) =>
+    kind ? `<span class="${kind}">${escapeHtml(text)}</span>` : escapeHtml(text),
+  );
+  return `<span class="line" style="--indent: ${line.search(/\S|$/)}ch">${html.join('')}\n</span>`;
+}
+
 const markdown = new Marked({
   renderer: {
+    code: ({ text, lang }) =>
+      `<pre><code>${text
+        .split('\n')
+        .map((line) => codeLine(line, lang))
+        .join('')}</code></pre>`,
     link({ href, text, tokens }) {
       const [route, label] = [routeOf(href, text), this.parser.parseInline(tokens)];
       return route === undefined ? label : `<a href="${route}">${label}</a>`;
@@ -29,9 +49,6 @@ const markdown = new Marked({
 
 /** A page of docs/learn. Its HTML is trusted, because it comes only from the course's own text. */
 export function ChapterText({ text }: { text: string }): JSX.Element {
-  const html = useMemo(
-    () => markdown.parse(text, { async: false }).replaceAll('<pre>', '<pre tabindex="0">'),
-    [text],
-  );
+  const html = useMemo(() => markdown.parse(text, { async: false }), [text]);
   return <article class="chapter" dangerouslySetInnerHTML={{ __html: html }} />;
 }

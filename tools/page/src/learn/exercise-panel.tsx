@@ -73,7 +73,7 @@ export function ExercisePanel({ exercise, next, onGraded, openSpecification }: P
         .map(([givenFile, content]) => (
           <details key={givenFile}>
             <summary>{givenFile}</summary>
-            <pre class="given" tabIndex={0}>
+            <pre class="given">
               {content
                 .trimEnd()
                 .split('\n')

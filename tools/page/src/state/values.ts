@@ -8,6 +8,7 @@ import {
   type TlaValue,
   toJson,
 } from '@synod/tla';
+import type { StateText } from '../types.js';
 
 const cache = new Map<string, TlaValue>();
 
@@ -22,6 +23,11 @@ export function parseCached(text: string): TlaValue {
   const value = parseOrKeep(text);
   cache.set(text, value);
   return value;
+}
+
+/** @throws InputError if a value does not parse */
+export function parseState(state: StateText): { readonly [variable: string]: TlaValue } {
+  return Object.fromEntries(Object.entries(state).map(([name, text]) => [name, parseValue(text)]));
 }
 
 function parseOrKeep(text: string): TlaValue {

@@ -49,7 +49,7 @@ interface ClusterProps {
   readonly showCounterexample: (root: string) => void;
 }
 
-function formatSchedule(scenario: Scenario): string {
+export function formatSchedule(scenario: Scenario): string {
   return scenario.kind === 'paxos'
     ? scheduleText(scenario)
     : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} });

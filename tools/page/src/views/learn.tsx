@@ -51,7 +51,7 @@ function CoursePage({
     scrollTo(0, 0);
   }, [page]);
   return (
-    <div class="learn">
+    <div class={exercises.every(({ needsNode }) => needsNode) ? 'learn text-only' : 'learn'}>
       <ChapterLinks {...{ course, page }} />
       <ChapterText text={course.pages[page] ?? ''} />
       {exercise !== undefined && (

@@ -1,333 +1,268 @@
-import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import type { BundledContent } from '../bundled-files.js';
-import { BallotDiagram, BallotLegend, ValueMark } from '../components/ballot-diagram.js';
-import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
-import { GroupedMenu } from '../components/grouped-menu.js';
-import { DisabledSteps, NextSteps } from '../components/next-steps.js';
-import { RunList, type RunRow } from '../components/run-list.js';
+import { useMemo } from 'preact/hooks';
+import { paxosKitRoot } from '../bundled-files.js';
+import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
+import { ErrorMessage, Panel, ViewHeader } from '../components/common.js';
+import { Player } from '../components/player.js';
+import { RunList } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
-import { TextEditor } from '../components/text-editor.js';
-import { ValenceGraph } from '../components/valence-graph.js';
-import { VerdictMessage, Warnings } from '../components/verdict.js';
-import { describeStep, messageSources } from '../describe/step.js';
-import { maxValenceStates } from '../limits.js';
-import { diagramExtent, toBallotState } from '../state/ballot-state.js';
-import type {
-  EnabledStep,
-  FalseFormula,
-  ModelSource,
-  Problem,
-  SpecificationViewState,
-  Violation,
-} from '../types.js';
-import { CounterexamplePanels, ViolationReasons } from './counterexample.js';
-import { type SpecificationExplorer, toPath, useSpecification } from './use-specification.js';
+import { ActionPanel, bundledDefinition } from '../run/action-panel.js';
+import { explanationNotes, expressionNotes, levelTitle, runRows, stepDescription } from '../run/describe.js';
+import { ExpressionsPanel } from '../run/expressions.js';
+import { GuardsPanel } from '../run/guards.js';
+import { ModelMenu, RunHeader, RunNotices } from '../run/header.js';
+import { LevelState, LevelStep } from '../run/levels.js';
+import { DisabledSteps, InitialStates, NextSteps } from '../run/next-steps.js';
+import { SourcePanel } from '../run/source-panel.js';
+import { StateProblems, ValencePanel } from '../run/state-panels.js';
+import { type Scene, type SceneProps, useScene } from '../run/use-scene.js';
+import { toBallotState } from '../state/ballot-state.js';
+import type { EnabledStep } from '../types.js';
+import { changedFiles, hasRootModule } from '../workspace/workspace.js';
 
-interface SpecificationProps {
-  readonly bundled: BundledContent;
-  readonly viewState: SpecificationViewState;
-  /** Records the current path in the URL, without a re-render. */
-  readonly onPathChange: (target: SpecificationViewState) => void;
-  readonly setViewState: (viewState: SpecificationViewState) => void;
-}
-
-/** Steps through any specification: shows the path so far, the current state, and the enabled and disabled steps. */
-export function SpecificationView(props: SpecificationProps): JSX.Element {
-  const { viewState, onPathChange, setViewState } = props;
-  const { source, says: caption, verdict = 'inconclusive' } = viewState;
-  const explorer = useSpecification(viewState, onPathChange);
-  const [isEditing, setEditing] = useState(false);
-  const { run, position, problem, search, resultDisplay } = explorer;
-  const { result } = search;
-  const edit = (file: string, text: string): void => {
-    const changed = file.endsWith('.cfg') ? { cfg: text } : { files: { ...source.files, [file]: text } };
-    setViewState({ source: { ...source, ...changed }, path: toPath(run.slice(0, position + 1)) });
-  };
-  return (
-    <>
-      <SpecificationHeader
-        {...props}
-        {...{ explorer, isEditing }}
-        toggleEditing={() => setEditing(!isEditing)}
-      />
-      {problem !== undefined && result?.summary.includes(problem.message) !== true && (
-        <ErrorMessage problem={problem} />
-      )}
-      {explorer.activity !== undefined && !isEditing && <Progress>{explorer.activity}</Progress>}
-      {search.progress !== undefined && <Progress>{search.progress}</Progress>}
-      {result !== undefined && <VerdictMessage {...result} />}
-      {result === undefined && caption !== undefined && (
-        <VerdictMessage verdict={verdict} summary={caption} unchecked={[]} />
-      )}
-      <Warnings warnings={result?.warnings ?? explorer.openedModel?.warnings ?? []} />
-      {result?.violation !== undefined && result.states.length === 0 && (
-        <ViolationReasons violation={result.violation} />
-      )}
-      {isEditing && <Editors key={source.root} {...{ source, problem, edit }} />}
-      {result !== undefined && resultDisplay === 'listed' ? (
-        <CounterexamplePanels
-          behaviour={result}
-          violation={result.violation ?? { conditions: [], reasons: [] }}
-          exploreFrom={explorer.replay}
-        />
-      ) : (
-        run[position] !== undefined && <ExplorerView {...{ explorer }} state={run[position]} />
-      )}
-    </>
-  );
-}
-
-/** The violation that the search found, while the end of its counterexample is shown. */
-function shownViolation({
-  search,
-  resultDisplay,
-  run,
-  position,
-}: SpecificationExplorer): Violation | undefined {
-  const isShown = resultDisplay === 'listed' || (resultDisplay === 'replayed' && position === run.length - 1);
-  return isShown ? search.result?.violation : undefined;
-}
-
-interface HeaderProps extends SpecificationProps {
-  readonly explorer: SpecificationExplorer;
-  readonly isEditing: boolean;
-  readonly toggleEditing: () => void;
-}
-
-function SpecificationHeader({
-  bundled,
-  viewState,
-  setViewState,
-  explorer,
-  isEditing,
-  toggleEditing,
-}: HeaderProps): JSX.Element {
-  const { root } = viewState.source;
-  const { title, description } = bundled.modelInfo(root);
-  const { search, details } = explorer;
-  const [invariant] = details.violated ?? [];
-  const violation = shownViolation(explorer)?.headline ?? (invariant && `${invariant.label} is violated.`);
-  const isSearching = search.progress !== undefined;
+/** Shows one run: for the selected step, its English, its TLA+, its TypeScript and its steps at the levels above. */
+export function SpecificationView(props: SceneProps): JSX.Element {
+  const { source, entry } = props.navigation.workspace;
+  const isKit = source.root === paxosKitRoot;
+  // A counterexample can be shown without its specification.
+  const hasRun = props.library.entries[entry ?? -1]?.checked !== undefined;
+  if (hasRun || (hasRootModule(source) && !isKit))
+    return <RunView key={`${entry} ${source.root}`} {...props} />;
+  const [headline, advice] = isKit
+    ? ['A run of the Paxos kit has no states to step through.', 'Its rules are checked one slot at a time.']
+    : [
+        `This page has no model of ${source.root} for the trace.`,
+        'To step through it, open the trace with its .tla and cfg files.',
+      ];
   return (
     <ViewHeader
-      headline={violation ?? `${title}, step by step.`}
-      isViolation={violation !== undefined}
-      description={description}
+      headline={headline}
+      description={
+        <>
+          {advice} <a href={props.navigation.linkTo('logs')}>Show the trace</a>
+        </>
+      }
     >
-      <GroupedMenu
-        label="All specifications"
-        groups={bundled.modelGroups.map(({ group, models }) => ({
-          group,
-          entries: models.map((model) => ({ name: model.root, title: model.title })),
-        }))}
-        current={root}
-        onSelect={(name) => setViewState({ source: bundled.source(name), path: [] })}
-      />
-      <button type="button" class="btn" aria-pressed={isEditing} onClick={toggleEditing}>
-        Edit
-      </button>
-      <button
-        type="button"
-        class="btn"
-        onClick={() => (isSearching ? search.stop() : search.start(viewState.source))}
-      >
-        {isSearching ? 'Stop search' : 'Find counterexample'}
-      </button>
-      <button type="button" class="btn" onClick={() => explorer.goTo(0)}>
-        Reset
-      </button>
+      <ModelMenu {...props} />
     </ViewHeader>
   );
 }
 
-/** The path, the current state and the next steps. */
-export function ExplorerView(props: { explorer: SpecificationExplorer; state: EnabledStep }): JSX.Element {
-  const { explorer, state } = props;
-  const { run, position, details, openedModel, goTo, takeStep } = explorer;
-  const { violated = [], valences, decisions } = details;
-  const violation = shownViolation(explorer);
-  const isViolated = violated.length > 0 || violation !== undefined;
+function RunView(props: SceneProps): JSX.Element {
+  const scene = useScene(props);
+  const { library, workspace, model, run, details, violation, checked, problem, change } = scene;
+  const { source } = workspace;
+  const step = run.steps[run.index];
+  const own = changedFiles(source, library.bundled.source(source.root)).map(({ name }) => name);
+  const isAtViolation = violation?.loop !== undefined || run.index >= run.steps.length - 1;
+  const problems = (
+    <StateProblems
+      step={scene.explanations[run.index]?.computed ?? step}
+      details={details}
+      violation={isAtViolation ? violation : undefined}
+    />
+  );
+  return (
+    <div class="run-view">
+      <RunHeader scene={scene} />
+      <RunNotices scene={scene} />
+      <div class={step ? 'run-columns' : ''}>
+        {step && <RunColumn {...{ scene, step }} />}
+        <div class="step-column">
+          {step ? <SelectedStep {...{ scene, step }}>{problems}</SelectedStep> : problems}
+          {step && <StateDetails {...{ scene, step }} />}
+          {checked?.violation !== undefined && checked.says !== undefined && (
+            <details class="panel">
+              <summary>Model checker output</summary>
+              <pre>{checked.says}</pre>
+            </details>
+          )}
+          <SourcePanel
+            {...{ source, problem }}
+            files={model ? [`${model.module}.tla`, ...model.files] : own}
+            onChange={(edited) => change({ source: edited })}
+          />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+interface StepProps {
+  readonly scene: Scene;
+  readonly step: EnabledStep;
+}
+
+/** The run so far, and the ways to continue it. */
+function RunColumn({ scene, step }: StepProps): JSX.Element {
+  const { model, run, violation, details, explanations, expressionValues, workspace, navigation } = scene;
+  const { steps, index, goTo, takeStep } = run;
+  const loopStart = violation?.loop?.start;
+  const plain = useMemo(() => runRows(steps, violation), [steps, violation]);
   const rows = useMemo(
     () =>
-      toRows(run).map(
-        (row, index): RunRow => (isViolated && index === position - 1 ? { ...row, marker: 'rejected' } : row),
-      ),
-    [run, position, isViolated],
+      plain.map((row, number) => {
+        const explanation = explanations[number];
+        const values = expressionNotes(workspace.expressions, expressionValues.result ?? [], number);
+        const description = row.description === row.label ? explanation?.computed?.description : undefined;
+        return {
+          ...row,
+          description: description ?? row.description,
+          notes: [...(model && explanation ? explanationNotes(model, explanation) : []), ...values],
+        };
+      }),
+    [plain, explanations, expressionValues],
   );
-  const { values, ballots } = useMemo(() => diagramExtent(run.map((step) => step.state)), [run]);
-  const ballotState = toBallotState(state.state, details.marks);
-  // The valence of a state is the set of values that can still be decided from it.
-  const valence = valences?.[0];
-  const colours = values.length > 0 ? values : [...new Set(valences?.flat())].toSorted();
+  const start = ({ to }: EnabledStep): void =>
+    navigation.update({ path: [String(to)], states: undefined, from: undefined, at: undefined, find: false });
   return (
-    <div class="three-columns">
-      <Panel
-        title="Behaviour"
-        aside={<Stepper position={position} lastPosition={run.length - 1} goTo={goTo} />}
-      >
-        {rows.length === 0 && <p class="muted">No steps taken yet.</p>}
-        <RunList {...{ rows, position, values, goTo }} />
+    <div class="run-column">
+      <Panel title="Run">
+        <Player
+          position={index}
+          lastPosition={steps.length - 1}
+          label={`state ${index + 1} of ${steps.length}`}
+          goTo={goTo}
+        />
+        <RunList
+          {...{ rows, loopStart }}
+          values={scene.values}
+          laneOrder={loopStart === undefined ? undefined : []}
+          position={index + 1}
+          goTo={(position) => goTo(position > steps.length ? (loopStart ?? 0) : position - 1)}
+        />
       </Panel>
-      <div class="current">
-        <StateProblems {...{ state, violated, violation }} />
-        {ballotState !== undefined && (
-          <Panel title="Current state">
+      {model !== undefined && (
+        <>
+          <NextSteps values={coloursOf(scene)} {...{ details, takeStep }} />
+          {index === 0 && <InitialStates {...{ model, start }} current={step.state} />}
+          <GuardsPanel switches={scene.switches} />
+          <DisabledSteps state={step.state} details={details} />
+        </>
+      )}
+    </div>
+  );
+}
+
+const coloursOf = ({ values, details }: Scene): readonly string[] =>
+  values.length > 0 ? values : [...new Set(details.valences?.flat())].toSorted();
+
+/** The step in English, as a diagram, at each level above, and in the source. */
+function SelectedStep({ scene, step, children }: StepProps & { children: JSX.Element }): JSX.Element {
+  const {
+    library: { bundled },
+    model,
+    run,
+    details,
+    workspace,
+    values,
+    ballots,
+    switches,
+  } = scene;
+  const explanation = scene.explanations[run.index];
+  const { description, label } = stepDescription(step, run.index, explanation);
+  const ballotState = toBallotState(step.state, details.marks);
+  const linked = bundled.actions.find(({ name }) => name === workspace.action);
+  const {
+    definitions = [],
+    parts = [],
+    bypassed = [],
+  } = linked ? { definitions: [bundledDefinition(linked)] } : (explanation ?? {});
+  const hasLevels = model !== undefined && model.levels.length > 0 && explanation?.images.length !== 0;
+  return (
+    <section class="selected-step" aria-label="Selected step">
+      <h2>
+        {description} {label !== description && <code>{label}</code>}
+      </h2>
+      <div class="step-summary">
+        {ballotState === undefined ? (
+          <StateTables state={step.state} before={run.steps[run.index - 1]?.state} />
+        ) : (
+          <div>
             <BallotDiagram {...{ ballotState, values, ballots }} />
             <BallotLegend hasChosen={ballotState.chosen !== undefined} />
-          </Panel>
+          </div>
         )}
-        <Panel title={ballotState === undefined ? 'Current state' : 'Variables'} aside={openedModel?.name}>
-          <StateTables state={state.state} before={position > 0 ? run[position - 1]?.state : undefined} />
-          {valence !== undefined && (
-            <p class="valence">
-              {valence.length === 0
-                ? `No value can be decided from this state: ${decisions} stays empty.`
-                : 'Can still be decided: '}
-              {valence.map((value) => (
-                <ValueMark key={value} value={value} values={colours} />
-              ))}
-            </p>
-          )}
-        </Panel>
-        <ValencePanel {...{ explorer, colours }} />
+        {hasLevels && (
+          <div class="levels">
+            {model.levels.map((level, index) => (
+              <LevelStep
+                key={index}
+                level={level}
+                title={levelTitle(level, model)}
+                image={explanation?.images[index]}
+              />
+            ))}
+          </div>
+        )}
       </div>
-      <div class="next-column">
-        <NextSteps values={colours} {...{ details, takeStep }} />
-        {position === 0 && <InitialStates {...{ explorer }} />}
-        <DisabledSteps state={state.state} details={details} />
-      </div>
-    </div>
-  );
-}
-
-/** The valence graph, with a note on what it omits. */
-function ValencePanel(props: { explorer: SpecificationExplorer; colours: readonly string[] }): JSX.Element {
-  const { explorer, colours } = props;
-  const { run, position, replay } = explorer;
-  const { valenceLevels } = explorer.details;
-  return (
-    <>
-      {valenceLevels?.levels.length === 0 && (
-        <p class="muted small">
-          The values that can still be decided are not shown: the model has more than{' '}
-          {thousands(maxValenceStates)} states.
-        </p>
+      {children}
+      {explanation?.problem !== undefined && <ErrorMessage problem={explanation.problem} />}
+      {linked !== undefined && (
+        <p class="notice">{linked.summary ?? linked.name}. Select a step to see its action, with values.</p>
       )}
-      {valenceLevels !== undefined && valenceLevels.levels.length > 1 && (
-        <Panel title="Values that can still be decided, up to three steps ahead">
-          {valenceLevels.isPartial && (
-            <p class="notice">Some states are omitted: a full column shows only the first that were found.</p>
-          )}
-          <ValenceGraph
-            levels={valenceLevels.levels}
-            values={colours}
-            onSelect={({ labels }) => replay({ path: [...toPath(run.slice(0, position + 1)), ...labels] })}
-          />
-        </Panel>
-      )}
-    </>
-  );
-}
-
-interface ProblemsProps {
-  readonly state: EnabledStep;
-  readonly violated: readonly FalseFormula[];
-  readonly violation: Violation | undefined;
-}
-
-/** Explains what is wrong with the current state, or with the step to it. */
-function StateProblems({ state: { label, excludedBy }, violated, violation }: ProblemsProps): JSX.Element {
-  return (
-    <>
-      {violation !== undefined && violated.length === 0 && <ViolationReasons violation={violation} />}
-      {excludedBy !== undefined && (
+      {step.isObserved === true && explanation?.definitions.length === 0 && (
         <p class="notice">
-          {excludedBy} excludes this {label === '' ? 'state' : 'step'}. A search checks it, but does not
-          continue from here.
+          No single action leads here: the trace has hidden or repeated steps, or begins later.
         </p>
       )}
-      {violated.map(({ label: name, conditions }) => (
-        <Panel key={name} title={`Violation of ${name}`}>
-          {conditions.map((condition, index) => (
-            <ConditionLine key={index} condition={condition} />
-          ))}
-        </Panel>
-      ))}
-    </>
-  );
-}
-
-const maxInitialStates = 12;
-
-/** Lists the other initial states. Each shows only the variables that differ from the current initial state. */
-function InitialStates({
-  explorer: { openedModel, run, replay },
-}: {
-  explorer: SpecificationExplorer;
-}): JSX.Element | null {
-  const { initial = [], initialCount = 0, hasMoreInitial = false } = openedModel ?? {};
-  const current = run[0]?.state;
-  if (initial.length < 2 || current === undefined) return null;
-  const differences = ({ state }: EnabledStep): string =>
-    Object.entries(state)
-      .filter(([name, value]) => value !== current[name])
-      .map(([name, value]) => `${name} = ${value}`)
-      .join(', ');
-  return (
-    <Panel
-      title="Other initial states"
-      aside={`${hasMoreInitial ? 'more than ' : ''}${thousands(initialCount)} in total`}
-    >
-      <ul class="choices">
-        {initial
-          .filter(({ to }) => to !== run[0]?.to)
-          .slice(0, maxInitialStates)
-          .map((start) => (
-            <li key={start.to}>
-              <button type="button" onClick={() => replay({ path: [String(start.to)] })}>
-                <code>{differences(start)}</code>
-              </button>
-            </li>
-          ))}
-      </ul>
-      {initialCount > maxInitialStates + 1 && <p class="muted small">Only {maxInitialStates} are listed.</p>}
-    </Panel>
-  );
-}
-
-interface EditorsProps {
-  readonly source: ModelSource;
-  readonly problem: Problem | undefined;
-  readonly edit: (file: string, text: string) => void;
-}
-
-function Editors({ source, problem, edit }: EditorsProps): JSX.Element {
-  const { root, files, cfg } = source;
-  // Offer the root module and the modules that it extends, except library modules.
-  const extended =
-    /EXTENDS\s+([\w\s,]+?)\n\s*\n/.exec(files[`${root}.tla`] ?? '')?.[1]?.split(/[\s,]+/) ?? [];
-  const extendedFiles = extended.map((name) => `${name}.tla`).filter((file) => file in files);
-  return (
-    <div class="editors">
-      {[...extendedFiles, `${root}.tla`, `${root}.cfg`].slice(0, 3).map((file) => (
-        <TextEditor
-          key={file}
-          file={file}
-          text={file.endsWith('.cfg') ? cfg : (files[file] ?? '')}
-          problem={problem}
-          onChange={(text) => edit(file, text)}
+      {definitions.map((definition, index) => (
+        <ActionPanel
+          key={linked?.name ?? index}
+          {...{ bundled, definition, parts, bypassed }}
+          switches={linked ? { ...switches, guards: [] } : switches}
+          line={linked && (workspace.line ?? 0)}
         />
       ))}
-    </div>
+    </section>
   );
 }
 
-function toRows(run: readonly EnabledStep[]): readonly RunRow[] {
-  const described = run
-    .slice(1)
-    .map(({ label, state, description }) => describeStep(label, state, description));
-  const reads = messageSources(described);
-  return described.map((step, index) => ({ ...step, number: index + 1, reads: reads[index] ?? [] }));
+/** The selected state: its variables, the user's expressions, and what each level above sees. */
+function StateDetails({ scene, step }: StepProps): JSX.Element {
+  const {
+    library: { bundled },
+    model,
+    run,
+    details,
+    workspace,
+    explanations,
+    navigation,
+  } = scene;
+  const { index } = run;
+  return (
+    <>
+      <div class="state-details">
+        {toBallotState(step.state) !== undefined && (
+          <Panel title="Variables" aside={model?.module}>
+            <StateTables state={step.state} before={run.steps[index - 1]?.state} />
+          </Panel>
+        )}
+        <ExpressionsPanel
+          {...{ index }}
+          expressions={workspace.expressions}
+          results={scene.expressionValues}
+          onChange={(expressions) => navigation.update({ expressions })}
+        />
+        {model?.levels.map((level, number) => (
+          <LevelState
+            key={number}
+            level={level}
+            title={levelTitle(level, model)}
+            image={explanations[index]?.images[number]}
+            before={explanations[index - 1]?.images[number]}
+            transcriptionOf={(module, name) => bundled.transcription(workspace.source, module, name)}
+          />
+        ))}
+      </div>
+      {model !== undefined && model.files.length > 1 && model.omissions.length > 0 && (
+        <p class="muted small">Not shown as a refinement: {model.omissions.join(' ')}</p>
+      )}
+      <ValencePanel
+        details={details}
+        colours={coloursOf(scene)}
+        takeSteps={(path) => run.branch(index, { path })}
+      />
+    </>
+  );
 }

@@ -38,8 +38,11 @@ export function StoriesView({
   showCounterexample,
 }: StoriesProps): JSX.Element {
   const [name = 'one-proposer', requestedPosition = '0', branch] = route;
-  // The last group holds incorrect algorithms. Selecting one opens its counterexample in the specification view.
-  const failingAlgorithms = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
+  // Selecting one of these opens its counterexample in the specification view.
+  const failingAlgorithms = bundled.modelGroups.find(({ isFailing }) => isFailing) ?? {
+    group: '',
+    models: [],
+  };
   const logStory = logStories.find((story) => story.name === name);
   const { title } = logStory ??
     stories.find((story) => story.name === name) ?? { title: 'Scenario not found' };

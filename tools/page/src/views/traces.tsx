@@ -3,13 +3,13 @@ import type { InstancesReport, TraceReport } from '@synod/conformance/internal';
 import { filesText, instancesText, recordsText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { BundledContent } from '../bundled-files.js';
+import { useMemo, useState } from 'preact/hooks';
 import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
-import { ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
+import { ErrorMessage, Panel, Progress, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
 import { CausalNote, FalseConjuncts, ViolationPanels } from '../components/failure.js';
 import { InstanceTable } from '../components/instance-table.js';
+import { Player } from '../components/player.js';
 import type { Fold } from '../components/run-folds.js';
 import { lineText, maxUnscrolledRows, RunList, type RunRow, runWidth } from '../components/run-list.js';
 import { SlotPanel } from '../components/slot-panel.js';
@@ -21,6 +21,7 @@ import {
   divergenceReads,
   explainDivergence,
   falseConjuncts,
+  isViolation,
   paxosRows,
   paxosViewOf,
   stateAfter,
@@ -32,129 +33,105 @@ import {
   violatingStep,
   withCausality,
 } from '../describe/trace.js';
-import { groupFiles } from '../opened-files.js';
 import { diagramExtent, toBallotState } from '../state/ballot-state.js';
-import type { ModelSource, OpenedFile, Problem, SpecificationViewState, ValidatedTrace } from '../types.js';
-import { problemOf, WorkerClient } from '../worker/client.js';
-import type { TraceFile } from '../worker/validate-trace.js';
-
-/** The trace files to validate, or the results of a CLI command that has already validated them. */
-export interface TraceSelection {
-  readonly files?: readonly OpenedFile[];
-  readonly results?: readonly ValidatedTrace[];
-}
+import type { ValidatedTrace } from '../types.js';
+import type { Task } from '../worker/use-task.js';
+import { formatRoute, linkTo as linkToWorkspace } from '../workspace/link.js';
+import type { Navigation } from '../workspace/use-address.js';
+import {
+  changedFiles,
+  entryWorkspace,
+  hasGivenRun,
+  hasRootModule,
+  type Library,
+  newWorkspace,
+  type Workspace,
+} from '../workspace/workspace.js';
 
 interface TracesProps {
-  readonly bundled: BundledContent;
-  readonly selection: TraceSelection;
-  /** Opens the specification view, where the user continues from the current step of the trace. */
-  readonly openSpecification: (viewState: SpecificationViewState) => void;
+  readonly library: Library;
+  readonly navigation: Navigation;
+  readonly validation: Task<ValidatedTrace>;
 }
 
-/**
- * The time limit of the search for missing events that would explain a divergence. The verdict is shown first, because
- * this search can be slow.
- */
-const suggestTimeoutMs = 3000;
-
-/** Validates the opened files in the worker, unless a CLI command has already done so. */
-function useValidation(
-  bundled: BundledContent,
-  selection: TraceSelection,
-): readonly [readonly ValidatedTrace[] | undefined, Problem | undefined] {
-  const worker = useRef(new WorkerClient());
-  const [validated, setValidated] = useState<readonly ValidatedTrace[]>();
-  const [problem, setProblem] = useState<Problem>();
-  useEffect(() => {
-    setValidated(undefined);
-    setProblem(undefined);
-    if (selection.results !== undefined) return undefined;
-    const { files = [] } = selection;
-    void (async () => {
-      const { traces, mapping } = groupFiles(files);
-      const source = bundled.sourceForFiles(files);
-      const traceFiles = traces.map(
-        ({ name, text }): TraceFile => ({ name, bytes: new TextEncoder().encode(text) }),
-      );
-      const result = await worker.current.call('validate', traceFiles, source, { mapping });
-      setValidated([result]);
-      if (result.report.divergence === undefined) return;
-      const suggested = await worker.current.call('validate', traceFiles, source, {
-        mapping,
-        suggestTimeoutMs,
-      });
-      setValidated([withSuggestions(result, suggested)]);
-    })().catch((error: unknown) => setProblem(problemOf(error)));
-    return () => worker.current.stop();
-  }, [selection]);
-  return [selection.results ?? validated, problem];
-}
-
-function keyOf({ report }: ValidatedTrace, index: number): string {
-  return JSON.stringify(report.instances?.reports[index]?.key);
-}
-
-/** Copies the suggestions from a second validation, which may have timed out before it reached the divergence. */
-function withSuggestions(result: ValidatedTrace, suggested: ValidatedTrace | undefined): ValidatedTrace {
-  const { report, instances } = result;
-  if (instances !== undefined) {
-    const sameInstance = (index: number): ValidatedTrace | undefined =>
-      suggested?.instances?.find((_, other) => keyOf(suggested, other) === keyOf(result, index));
-    return {
-      ...result,
-      instances: instances.map((instance, i) => withSuggestions(instance, sameInstance(i))),
-    };
-  }
-  if (report.divergence === undefined) return result;
-  const { suggestions = [] } = suggested?.report.divergence ?? {};
-  return { ...result, report: { ...report, divergence: { ...report.divergence, suggestions } } };
-}
-
-/** Shows recorded traces and where each diverges: its first step that the specification does not allow. */
-export function TracesView({ bundled, selection, openSpecification }: TracesProps): JSX.Element {
-  const [results, problem] = useValidation(bundled, selection);
-  const [selected, select] = useState<number>();
-  const { files } = selection;
-  if (results === undefined) {
-    const headline = problem === undefined ? 'Validating…' : 'Cannot validate this trace.';
-    return (
-      <>
-        <ViewHeader headline={headline} description={files?.map(({ name }) => name).join(', ')} />
-        {problem === undefined ? (
-          <Progress>Compiling the specification and matching the events.</Progress>
-        ) : (
-          <ErrorMessage problem={problem} />
-        )}
-      </>
-    );
-  }
-  const firstFailing = results.findIndex(({ report }) => isViolation(report));
-  const firstOpen = results.findIndex(({ report }) => report.verdict !== 'conforms');
-  const position = selected ?? (firstFailing >= 0 ? firstFailing : Math.max(firstOpen, 0));
-  const result = results[position];
-  // A report does not include its specification, so "Explore from here" works only if the model is bundled.
-  const source: ModelSource =
-    files === undefined ? bundled.source(result?.report.against ?? '') : bundled.sourceForFiles(files);
+/** Shows a recorded trace and where it diverges: its first step that the specification does not allow. */
+export function TracesView({ library, navigation, validation }: TracesProps): JSX.Element {
+  const { workspace, open, update, linkTo } = navigation;
+  const { result, problem, isRunning } = validation;
+  const results = library.entries.flatMap((entry) => entry.result ?? []);
+  const select = (entry: number): void => open('logs', entryWorkspace(library, entry));
+  const isShared = hasGivenRun(workspace) && workspace.find !== true;
+  const steps = { path: [], states: undefined, from: undefined, find: false, off: [] };
+  const controls: TraceControls = {
+    at: isShared ? workspace.at : undefined,
+    onMove: (at) => isShared && update({ at }),
+    linkTo: hasRootModule(workspace.source)
+      ? (fields) => linkTo('specification', { ...steps, ...fields })
+      : undefined,
+  };
   return (
     <>
-      {results.length > 1 && <VerdictTable {...{ results, position, select }} />}
-      {result?.report.instances !== undefined && (
-        <PartitionedLogView key={position} result={result} instances={result.report.instances} />
-      )}
-      {result !== undefined && result.report.instances === undefined && (
-        <TraceView
-          key={position}
-          result={result}
-          continueFrom={source.cfg === '' ? undefined : (path) => openSpecification({ source, path })}
+      {results.length > 1 && <VerdictTable {...{ results, select }} position={workspace.entry ?? -1} />}
+      {result !== undefined && <TraceResult key={workspace.entry} {...{ result, controls }} />}
+      {result === undefined && workspace.traces.length === 0 && <NoTrace {...{ library, navigation }} />}
+      {(isRunning || problem !== undefined) && (
+        <ViewHeader
+          headline={isRunning ? 'Validating…' : 'Cannot validate this trace.'}
+          description={workspace.traces.map(({ name }) => name).join(', ')}
         />
       )}
+      {isRunning && <Progress>Compiling the specification and matching the events.</Progress>}
+      {problem !== undefined && <ErrorMessage problem={problem} />}
     </>
   );
 }
 
-/** A violated invariant counts even if the command did not enforce it. */
-function isViolation(report: TraceReport): boolean {
-  return report.verdict === 'diverges' || violatedInvariant(report) !== undefined;
+/** The example is a trace of Paxos, so it is shown at once only while Paxos is open, unedited. */
+function NoTrace({ library, navigation }: Omit<TracesProps, 'validation'>): JSX.Element {
+  const { exampleTrace, exampleResult } = library.bundled;
+  const example = useMemo(
+    () => newWorkspace(library.bundled.source('MCPaxosTiny'), { traces: [exampleTrace] }),
+    [],
+  );
+  const { source } = navigation.workspace;
+  if (source.root !== example.source.root || changedFiles(source, example.source).length > 0)
+    return (
+      <ViewHeader
+        headline="No trace is open."
+        description={`Open a trace of ${source.root}, or drop it on this page.`}
+      >
+        <button type="button" class="btn" onClick={() => navigation.open('logs', example)}>
+          Open an example of Paxos
+        </button>
+      </ViewHeader>
+    );
+  const linkTo = (fields: Partial<Workspace>): string =>
+    linkToWorkspace('specification', { ...example, ...fields }, library);
+  return (
+    <>
+      <p class="muted">
+        This is an example. To validate a trace of your own, open it or drop it on this page.
+      </p>
+      <TraceResult result={exampleResult} controls={{ linkTo }} />
+    </>
+  );
+}
+
+/** How a trace shares its position with the specification view. */
+interface TraceControls {
+  readonly at?: number | undefined;
+  readonly onMove?: (position: number) => void;
+  /** The link to the trace's run in the specification view. Undefined if the page lacks the specification. */
+  readonly linkTo?: ((fields: Partial<Workspace>) => string) | undefined;
+}
+
+export function TraceResult({ result, controls }: TraceProps): JSX.Element {
+  const { instances } = result.report;
+  return instances === undefined ? (
+    <TraceView {...{ result, controls }} />
+  ) : (
+    <PartitionedLogView {...{ result, instances }} />
+  );
 }
 
 /** Lists all traces with their verdicts. */
@@ -206,7 +183,7 @@ function PartitionedLogView(props: { result: ValidatedTrace; instances: Instance
       {instance !== undefined && (
         <>
           <InstanceTable {...{ instances, position, select }} />
-          <TraceView key={position} result={instance} continueFrom={undefined} />
+          <TraceView key={position} result={instance} controls={{}} />
         </>
       )}
     </>
@@ -228,11 +205,11 @@ function omissionsOf(result: ValidatedTrace): readonly string[] {
 
 interface TraceProps {
   readonly result: ValidatedTrace;
-  readonly continueFrom: ((path: readonly string[]) => void) | undefined;
+  readonly controls: TraceControls;
 }
 
 /** A position in a validated trace. */
-interface TracePosition {
+interface TracePosition extends Pick<TraceControls, 'linkTo'> {
   readonly result: ValidatedTrace;
   readonly position: number;
   readonly explanation: DivergenceExplanation | undefined;
@@ -270,15 +247,20 @@ function listingOf(result: ValidatedTrace): Listing {
   };
 }
 
-function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
+function TraceView({ result, controls: { at, onMove, linkTo } }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
   const { divergence } = report;
   const view = paxosViewOf(result);
   const end = divergence === undefined ? Math.min(steps.length, view ? allowed + 1 : allowed) : allowed + 1;
-  const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
+  const [moved, setMoved] = useState<number>();
+  const initial = divergence === undefined ? violatingStep(result) + 1 || end : end;
+  const position = Math.max(0, Math.min(at ?? moved ?? initial, end));
+  const goTo = (next: number): void => {
+    setMoved(next);
+    onMove?.(Math.min(next, end));
+  };
   const derived = useMemo(() => listingOf(result), [result]);
   const { explanation, rows, folds, causes, values } = derived;
-  const path = (): string[] => steps.slice(0, Math.min(position, allowed)).map(({ text }) => text);
   return (
     <>
       <ViewHeader
@@ -286,27 +268,22 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
         isViolation={isViolation(report)}
         description={<TraceSummary report={report} consequence={explanation?.consequence} />}
       >
-        {start !== undefined && continueFrom !== undefined && (
-          <button type="button" class="btn" onClick={() => continueFrom(['', ...path()])}>
+        {start !== undefined && linkTo !== undefined && (
+          <a class="btn" href={linkTo({ at: position })}>
             Explore from here
-          </button>
+          </a>
         )}
       </ViewHeader>
       {report.records !== undefined && <p class="muted">{recordsText(report.records)}</p>}
       <Warnings warnings={[...warningsOf(report), ...omissionsOf(result)]} />
       <div class={layoutOf(result, derived.width)} style={`--run: ${derived.width}rem`}>
-        <Panel
-          title="Trace"
-          aside={
-            <Stepper
-              position={position}
-              lastPosition={end}
-              label={positionText(rows, position, view?.lastLine ?? derived.lastLine)}
-              goTo={setPosition}
-            />
-          }
-        >
-          <RunList {...{ rows, folds, position, values }} goTo={(next) => setPosition(Math.min(next, end))} />
+        <Panel title="Trace">
+          <Player
+            {...{ position, goTo }}
+            lastPosition={end}
+            label={positionText(rows, position, view?.lastLine ?? derived.lastLine)}
+          />
+          <RunList {...{ rows, folds, position, values, goTo }} />
           {steps.length > end && (
             <p class="muted small">
               {divergence || view
@@ -315,13 +292,13 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
             </p>
           )}
         </Panel>
-        <CurrentState {...{ result, position }} {...derived} />
+        <CurrentState {...{ result, position, linkTo }} {...derived} />
         {divergence !== undefined && (
           <DivergencePanels
             {...{ report, divergence, rows, causes }}
             loggedLine={result.loggedLine}
             promiseRow={rows[allowed]?.brokenPromiseRow}
-            goTo={setPosition}
+            goTo={goTo}
           />
         )}
       </div>
@@ -363,7 +340,8 @@ function TraceSummary({
 }
 
 /** Shows the state after a step. For the diverging step, shows the state before it and the false conjuncts. */
-function CurrentState({ result, position, explanation, rows, values, ballots }: TracePosition): JSX.Element {
+function CurrentState(props: TracePosition): JSX.Element {
+  const { result, position, explanation, rows, values, ballots, linkTo } = props;
   const { report, allowed } = result;
   const { divergence, spec } = report;
   const isAtDivergence = divergence !== undefined && position > allowed;
@@ -372,6 +350,7 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
   const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
   const explainsStep = isAtDivergence && divergence.rule === undefined;
   const conditions = explainsStep ? falseConjuncts(report) : [];
+  const [action, line] = [divergence?.first.action ?? '', conditions[0]?.line];
   const view = paxosViewOf(result);
   const title = position === 0 ? 'Before the first line' : `After ${lineText(rows[position - 1])}`;
   return (
@@ -392,7 +371,7 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
           <FalseConjuncts conjuncts={conditions} reads={divergenceReads(report)} />
           <CausalNote event={divergence.first} causal={divergence.causal} />
           {spec === 'Paxos' && (
-            <a href={`#code/${divergence.first.action ?? ''}/${conditions[0]?.line ?? ''}`}>
+            <a href={linkTo?.({ at: position, action, line }) ?? formatRoute(['code', action, String(line)])}>
               Show this condition in the code
             </a>
           )}

@@ -7,14 +7,32 @@ import {
   otherWarnings,
   strictVerdict,
 } from '@synod/explorer/internal';
-import { counted, formatError, thousands } from '@synod/tla';
+import { type Config, counted, formatError, key, parseConfig, thousands } from '@synod/tla';
 import { excerptOf } from '@synod/tla/internal';
 import { toBehaviour } from '../describe/check-result.js';
 import { maxSearchStates } from '../limits.js';
 import type { Behaviour, ModelSource, SearchResult } from '../types.js';
+import { Explainer } from './explain.js';
 import { withModel } from './load.js';
 
 const host: Host = { optionName: (option) => option, aroundSearch: (search) => search() };
+
+/**
+ * Searches the model without the guards that are switched off. It then checks the refinements first, because an
+ * invariant would often fail earlier, and end the run before the step that has no counterpart.
+ */
+export async function searchWithout(
+  source: ModelSource,
+  off: readonly string[],
+  onProgress?: (progress: Progress) => void,
+): Promise<SearchResult> {
+  if (off.length === 0) return findCounterexample(source, onProgress);
+  const { weakened, outline } = await Explainer.open(source, off);
+  const onlyProperties = [...new Set(outline.levels.flatMap(({ properties }) => properties))];
+  const first =
+    onlyProperties.length > 0 && (await findCounterexample({ ...weakened, onlyProperties }, onProgress));
+  return first && first.verdict === 'violated' ? first : findCounterexample(weakened, onProgress);
+}
 
 /**
  * Runs the checker of `synod explore`, in this thread.
@@ -44,14 +62,26 @@ export async function findCounterexample(
   return {
     ...behaviour,
     verdict,
-    summary: verdict === 'passed' ? passedText(run) : failureText(run, behaviour, maxStates),
+    summary:
+      verdict === 'passed' ? passedText(run, parseConfig(model.cfg)) : failureText(run, behaviour, maxStates),
     excerpt: result.verdict === 'inconclusive' ? result.error && excerptOf(result.error.place) : undefined,
     unchecked: conclusion.unchecked,
     warnings: otherWarnings(run),
   };
 }
 
-function passedText({ conclusion, result: { stats, symmetry }, search }: LoadedRun): string {
+/** A pass holds for these values only. A model value that stands for itself says nothing. */
+function constantsText({ constants, substitutions }: Config): string {
+  const assignments = [
+    ...Object.entries(constants).flatMap(([name, value]) =>
+      key(value) === name ? [] : `${name} = ${key(value)}`,
+    ),
+    ...substitutions.map(({ constant, operator }) => `${constant} <- ${operator}`),
+  ];
+  return assignments.length === 0 ? '' : ` Constants: ${assignments.join(', ')}.`;
+}
+
+function passedText({ conclusion, result: { stats, symmetry }, search }: LoadedRun, config: Config): string {
   const checks = conclusion.passed.filter(({ kind }) => kind !== 'search' && kind !== 'assumption');
   const assumptions = conclusion.passed.filter(({ kind }) => kind === 'assumption').length;
   const names = [
@@ -60,8 +90,9 @@ function passedText({ conclusion, result: { stats, symmetry }, search }: LoadedR
       check.kind === 'always-possible' ? `that ${check.name} stays reachable` : describeCheck(check),
     ),
   ];
-  const checked =
+  const listed =
     names.length === 0 ? 'The cfg file lists nothing to check.' : `Checked: ${names.join(', ')}.`;
+  const checked = listed + constantsText(config);
   if (search?.hasVariables === false)
     return `No violation found. The specification has no variables. ${checked}`;
   const reduction = symmetry === undefined ? '' : `, up to the symmetry ${symmetry}`;

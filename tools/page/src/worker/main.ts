@@ -1,6 +1,6 @@
 import type { Grade } from '@synod/course/internal';
 import type { Course } from '../learn/types.js';
-import type { RefinementInfo, StepImage } from '../refinement/types.js';
+import type { Outline, StepExplanation } from '../run/types.js';
 import type {
   EnabledStep,
   FalseFormula,
@@ -15,30 +15,37 @@ import type {
   ValidatedTrace,
 } from '../types.js';
 import { describeCourse, gradeExercise } from './course.js';
-import { findCounterexample } from './find-counterexample.js';
+import { Explainer } from './explain.js';
+import { evaluateAlong } from './expressions.js';
+import { searchWithout } from './find-counterexample.js';
 import { ModelSession } from './model-session.js';
+import { validatePaxosRun } from './paxos-kit.js';
 import { toProblem } from './problem.js';
-import { mapStep, openRefinements } from './refinement.js';
+import { continueToViolation } from './reach-goal.js';
 import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
 
-/** The methods that the page can call on its worker. */
+type Resolved<F extends (...args: never[]) => unknown> = (...args: Parameters<F>) => Awaited<ReturnType<F>>;
+
+/** The methods that the page can call on its worker. `off` has the ids of the guards that are switched off. */
 export interface WorkerApi {
-  open(source: ModelSource): OpenedModel;
-  inspect(state: number): StateInfo;
+  open(source: ModelSource, off: readonly string[]): OpenedModel & Outline;
+  inspect(state: StateText): StateInfo;
+  explain(before: StateText | undefined, step: EnabledStep): StepExplanation;
   /** The states along a path, as far as its steps are enabled. */
-  replay(path: Path): readonly EnabledStep[];
+  replay(path: Path, start?: StateText): readonly EnabledStep[];
   /** The false guards of the steps that are disabled in this state. */
   disabledSteps(state: number): readonly FalseFormula[];
   /** For each state, its valence: the values that can still be decided from it. */
   valences(states: readonly number[]): ReturnType<ModelSession['valences']>;
   /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
-  openRefinements(source: ModelSource): RefinementInfo;
-  mapStep(before: StateText | undefined, after: StateText): readonly StepImage[];
   valenceLevels(state: number): ValenceLevels | undefined;
+  evaluateAlong: Resolved<typeof evaluateAlong>;
+  continueToViolation: Resolved<typeof continueToViolation>;
   course(): Course;
   grade(exercise: string, text: string): Grade;
-  findCounterexample(source: ModelSource): SearchResult;
+  findCounterexample(source: ModelSource, off: readonly string[]): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
+  validatePaxosRun: WorkerApi['validate'];
 }
 
 export interface WorkerRequest {
@@ -69,27 +76,35 @@ function postProgress({ states }: WorkerProgress): void {
   postMessage({ states });
 }
 
-let session: ModelSession | undefined;
+let opened: { readonly session: ModelSession; readonly explainer: Explainer } | undefined;
 
-function currentSession(): ModelSession {
-  if (session === undefined) throw new Error('no specification is open');
-  return session;
+function current(): NonNullable<typeof opened> {
+  if (opened === undefined) throw new Error('no specification is open');
+  return opened;
 }
 
 const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<WorkerApi[Name]>) => unknown } = {
-  async open(source) {
-    session = await ModelSession.open(source);
-    return session.info;
+  async open(source, off) {
+    const explainer = await Explainer.open(source, off);
+    opened = { explainer, session: await ModelSession.open(explainer.weakened) };
+    return { ...opened.session.info, ...explainer.outline };
   },
-  inspect: (state) => currentSession().inspect(state),
-  replay: (path) => currentSession().replay(path),
-  valences: (states) => currentSession().valences(states),
-  valenceLevels: (state) => currentSession().valenceLevels(state),
-  findCounterexample: (source) => findCounterexample(source, postProgress),
-  disabledSteps: (state) => currentSession().disabledSteps(state),
+  inspect: (state) => current().session.inspect(current().session.idOf(state)),
+  explain(before, step) {
+    const { explainer, session } = current();
+    const path = { path: [step.isObserved === true ? '' : step.label], states: [step.state] };
+    const computed = step.to < 0 ? session.replay(path, before)[before ? 1 : 0] : undefined;
+    return { ...explainer.explain(before, step), computed };
+  },
+  replay: (path, start) => current().session.replay(path, start),
+  valences: (states) => current().session.valences(states),
+  valenceLevels: (state) => current().session.valenceLevels(state),
+  disabledSteps: (state) => current().session.disabledSteps(state),
+  findCounterexample: (source, off) => searchWithout(source, off, postProgress),
+  evaluateAlong,
+  continueToViolation,
   validate: validateTraceFiles,
-  openRefinements,
-  mapStep,
+  validatePaxosRun,
   course: describeCourse,
   grade: gradeExercise,
 };

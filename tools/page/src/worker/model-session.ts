@@ -12,6 +12,7 @@ import { key, SynodError, type TlaValue } from '@synod/tla';
 import { actionSentence, nextStateFormula } from '../describe/action.js';
 import { falseAssumptionText } from '../describe/check-result.js';
 import { maxDisabledSteps, maxEnabledSteps } from '../limits.js';
+import { parseState } from '../state/values.js';
 import type {
   EnabledStep,
   FalseFormula,
@@ -44,7 +45,7 @@ interface Step {
   readonly to: number;
   /** The index of this step among those from the same state with the same label. */
   readonly occurrence: number;
-  readonly excludedBy: string | undefined;
+  readonly excludedBy?: string | undefined;
 }
 
 /** Ends the generation of successors early. */
@@ -75,6 +76,16 @@ export class ModelSession {
     return withModel(source, (model) => new ModelSession(model));
   }
 
+  /** The id of any state, whether or not a step of this session has led to it. */
+  idOf(text: StateText): number {
+    const { engine } = this.#model;
+    const state = parseState(text);
+    const isComplete = engine.variables.every((name) => Object.hasOwn(state, name));
+    if (!isComplete || !engine.encode(engine.variables.map((name) => state[name] as TlaValue)))
+      throw new Error(`This is not a state of ${engine.name}.`);
+    return this.#states.add();
+  }
+
   /** Returns the enabled steps of a state and the invariants that it violates. */
   inspect(stateId: number): StateInfo {
     const steps: Step[] = [];
@@ -89,6 +100,7 @@ export class ModelSession {
           violated.push({ label: name, conditions: this.#falseConjuncts(name, stateId) });
     });
     return {
+      id: stateId,
       next: changing.slice(0, maxEnabledSteps).map((step) => this.#toEnabledStep(step)),
       total: changing.length,
       stuttering: allowed.length - changing.length,
@@ -102,10 +114,12 @@ export class ModelSession {
   /**
    * Follows a path for as long as the specification allows its steps, whether or not they are listed or within the
    * constraints. By default it starts from the first initial state.
+   *
+   * @param start the state in which the path begins, which then has only labels
    */
-  replay({ path, states }: Path): readonly EnabledStep[] {
-    const run: Step[] = [];
-    for (const [index, segment] of (path.length === 0 ? [''] : path).entries()) {
+  replay({ path, states }: Path, start?: StateText): readonly EnabledStep[] {
+    const run: Step[] = start ? [{ label: undefined, to: this.idOf(start), occurrence: 0 }] : [];
+    for (const [index, segment] of (path.length === 0 && !start ? [''] : path).entries()) {
       const [name = '', occurrence = '0'] = segment.split(/~(?=\d+$)/);
       const [from, state] = [run.at(-1)?.to, states?.[index]];
       const isWanted = (step: Step): boolean => {
@@ -123,7 +137,7 @@ export class ModelSession {
           : this.#findStep(from, isWanted);
       if (found !== undefined) run.push(found);
       else if (from !== undefined || state !== undefined || this.info.initial[0] === undefined) break;
-      else run.push({ label: undefined, to: this.info.initial[0].to, occurrence: 0, excludedBy: undefined });
+      else run.push({ label: undefined, to: this.info.initial[0].to, occurrence: 0 });
     }
     return run.map((step) => this.#toEnabledStep(step));
   }

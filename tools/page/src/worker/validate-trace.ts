@@ -3,7 +3,6 @@ import {
   type BehaviourStep,
   type EventReport,
   eventReport,
-  joinTraces,
   type ModelValidation,
   modulesModel,
   readExecution,
@@ -14,7 +13,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
-import type { RunValidation } from '@synod/conformance/internal';
+import { joinParts, type RunValidation } from '@synod/conformance/internal';
 import { escapeInvisible, laneRows, listedRuns, orderedPrefixes, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { toBallotState } from '../state/ballot-state.js';
@@ -75,8 +74,18 @@ export async function validateTraceFiles(
     }),
   });
   const result = await withBallotMarks(toValidatedTrace(report, validationResult), source);
-  const textOf = (file: string): string => new TextDecoder().decode(files[names.indexOf(file)]?.bytes);
-  return escapeInvisible(mapping === undefined ? result : withLoggedLine(result, textOf));
+  return escapeInvisible(withOriginalLine(result, files, mapping));
+}
+
+/** Adds the diverging line, if the files are application logs. */
+export function withOriginalLine(
+  result: ValidatedTrace,
+  files: readonly TraceFile[],
+  mapping: OpenedFile | undefined,
+): ValidatedTrace {
+  const textOf = (file: string): string =>
+    new TextDecoder().decode(files.find(({ name }) => name === file)?.bytes);
+  return mapping === undefined ? result : withLoggedLine(result, textOf);
 }
 
 // Evaluation takes time in proportion to the state, so the large states of a long trace are left unshaded.
@@ -103,18 +112,20 @@ function withoutConstants(trace: Trace, names: readonly string[]): Trace {
   return { ...trace, header: { ...trace.header, constants } };
 }
 
-async function readTraceFiles(
+/** @param isKit the Paxos kit reads parameters as they were logged, and needs no order between files */
+export async function readTraceFiles(
   files: readonly TraceFile[],
   mappingFile: OpenedFile | undefined,
+  isKit: boolean = false,
 ): Promise<Trace> {
   const mapping = mappingFile && readMapping(mappingFile.text, mappingFile.name);
   const counts = new Map<string, number>();
   const traces: Trace[] = [];
   for (const { name, bytes } of files) {
-    const source = { file: name, chunks: [bytes], part: files.length > 1 };
+    const source = { file: name, chunks: [bytes], part: files.length > 1, rawParameters: isKit };
     traces.push(await (mapping ? readMappedLog(mapping, { ...source, counts }) : readExecution(source)));
   }
-  return traces.length === 1 ? (traces[0] as Trace) : joinTraces(traces);
+  return traces.length === 1 ? (traces[0] as Trace) : joinParts(traces, isKit);
 }
 
 /**

@@ -46,7 +46,13 @@ export async function exploreCommand(
     cases: async () => [(await import('./ci-reports.js')).junitCase(report)],
     writeOthers: () => saveCounterexample(report),
     annotations: async () => (await import('./ci-reports.js')).annotations(report),
-    html: async () => (await import('../page/exploration.js')).explorationPage(report, summaryText(report)),
+    async html() {
+      const specification = (await import('../page/viewed-models.js')).viewedModel(
+        report,
+        summaryText(report),
+      );
+      return (await import('@synod/page')).pageText({ specification });
+    },
   });
   return report.conclusion;
 }

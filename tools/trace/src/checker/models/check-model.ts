@@ -9,7 +9,7 @@ import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { checkInTerminal } from '../explore/handler.js';
 import { reportJson } from '../explore/json.js';
 import { perViolation, type Report, toReport } from '../explore/report.js';
-import { conditionLines, outcomeText, simulationNotes } from '../explore/summary.js';
+import { conditionLines, outcomeText, simulationNotes, summaryText } from '../explore/summary.js';
 import { selectEngine } from '../explore/tlc/select.js';
 import { caseAnnotations } from '../reports/github.js';
 import { verdictCase } from '../reports/publish.js';
@@ -24,6 +24,7 @@ export async function checkModel(model: Model, given: ExploreFlags): Promise<Row
   const run = await checkInTerminal(model.module, flags, options, await selectEngine(flags));
   const report = toReport(run, flags, undefined);
   const { conclusion, result } = report;
+  const page = given.html === undefined ? undefined : await import('../page/viewed-models.js');
   const row = {
     conclusion,
     outcome:
@@ -41,6 +42,7 @@ export async function checkModel(model: Model, given: ExploreFlags): Promise<Row
     test: junitCase(report),
     annotations: annotations(report, model.cfg),
     model: { ...model, ...(expect && { expected: expect.value }) },
+    viewedModel: page?.viewedModel(report, summaryText(report)),
     result: given.json === true ? (JSON.parse(reportJson(report)) as unknown) : undefined,
   };
   return expect && expected ? withExpectation(row, report, expected, expect) : row;

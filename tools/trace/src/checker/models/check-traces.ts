@@ -27,6 +27,10 @@ export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promi
   const isAlone = executions.length === 1;
   // Among the models, each file must have events of its own.
   const events = job.hasOwnOptions ? executions.reduce((sum, { matched }) => sum + matched, 0) : undefined;
+  const models =
+    html === undefined
+      ? []
+      : await (await import('../page/viewed-models.js')).traceModels(executions, options);
   const rows = executions.map((report, index): Row => {
     const test = junitCases([report])[0] as JunitCase;
     const model = [report.against, ...(report.cfg === undefined ? [] : [`with ${report.cfg}`])].join(', ');
@@ -44,6 +48,7 @@ export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promi
       annotations: annotations([report]),
       result: report,
       viewed: viewerTraces[index],
+      viewedModel: models[index],
     };
   });
   const isStrict = options.strict === true || (rows.length === 0 && shard === undefined);

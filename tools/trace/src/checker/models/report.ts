@@ -1,6 +1,7 @@
 // The output of `synod check` for several models.
 
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import type { ReportContent } from '@synod/page/internal';
 import { counted, thousands } from '@synod/tla';
 import type { ShardReport, TraceReport } from '@synod/validate';
 import { conclusionJson } from '../../terminal/conclusion.js';
@@ -10,7 +11,7 @@ import { overriddenChecks } from '../../terminal/overridden.js';
 import { clearStatusLine } from '../../terminal/progress.js';
 import { shardText } from '../../terminal/shard.js';
 import type { ExploreFlags } from '../explore/flags.js';
-import { plainPage, preformatted } from '../reports/plain-page.js';
+import { preformatted } from '../reports/plain-page.js';
 import { publishResult } from '../reports/publish.js';
 import { repeatedNote, repeatedRuns } from '../validate/broken-rules.js';
 import { uncheckedByRun } from '../validate/unchecked-runs.js';
@@ -163,31 +164,36 @@ function resultJson({ rows, plan, shard, conclusion }: Result): string {
   });
 }
 
+/** The table is plain HTML, so that it can be read where a CI server blocks scripts. The web UI shows it as a view. */
 async function resultPage(result: Result): Promise<string> {
   const rows = result.rows.toSorted((a, b) => Number(hasPassed(a)) - Number(hasPassed(b)));
   const repeats = rows.map(repeatFinder());
-  const judged = result.rows.flatMap(({ viewed }) => viewed ?? []);
+  const traces = rows.filter(({ viewed }) => viewed !== undefined);
+  const entries = [...traces, ...rows.filter(({ viewed, viewedModel }) => !viewed && viewedModel)];
+  const indexes = new Map(entries.map((row, index) => [row, index]));
   const lines = rows.map((row, i) => {
-    // The viewer takes the fragment of the address for its route.
-    const name = escapeXml(row.test.name);
-    const link = judged.length === 0 ? `<a href="#row-${i}">${name}</a>` : name;
-    return `<tr><td>${[link, ...figures(row), escapeXml(verdictText(row, repeats[i]))].join('<td>')}`;
+    const [name, entry] = [escapeXml(row.test.name), indexes.get(row)];
+    const target =
+      entry === undefined ? `row-${i}` : `${row.viewed ? 'logs' : 'specification'}?entry=${entry}`;
+    const link = `<a href="#${target}">${name}</a>`;
+    const verdict = `<td${row.conclusion.verdict === 'violated' ? ' class="violation"' : ''}>${escapeXml(verdictText(row, repeats[i]))}`;
+    return `<tr><td>${[link, ...figures(row)].join('<td>')}${verdict}`;
   });
   const sections = rows.map((row, i) => {
     const summary = `<summary><b>${escapeXml(row.test.name)}</b> ${escapeXml(verdictText(row, repeats[i]))}</summary>`;
     return `<details${hasPassed(row) || repeats[i] ? '' : ' open'}>${summary}${preformatted(detailText(row), ` id="row-${i}"`)}</details>`;
   });
-  const style =
-    '<style>#rows th, #rows td { padding-right: 1.5rem; text-align: left; vertical-align: top; overflow-wrap: normal; white-space: normal }</style>';
-  const table = `${style}<table id="rows"><tr><th>model<th>states<th>time<th>verdict\n${lines.join('\n')}</table>`;
-  const title = `synod check: ${totals(rows)}`;
-  const body = [table, preformatted(planLines(result).join('\n')), ...sections].join('\n');
-  if (judged.length === 0) return plainPage(title, body);
-  // The viewer knows only the traces, so the verdict on all rows comes first.
-  const overview = `<details${result.conclusion.verdict !== 'inconclusive' && rows.every((row) => hasPassed(row) || row.viewed) ? '' : ' open'}><summary><b>${title}</b></summary>${body}</details>`;
-  const page = (await import('@synod/page')).pageText({ judged });
-  return page.replace(
-    '<body>',
-    () => `<body>\n<section id="overview" class="frame" style="padding-block: 1rem">${overview}</section>`,
-  );
+  const overview = [
+    `<section id="overview" class="frame"><h1>synod check: ${totals(rows)}</h1>`,
+    `<table><tr><th>model<th>states<th>time<th>verdict\n${lines.join('\n')}</table>`,
+    preformatted(planLines(result).join('\n')),
+    ...sections,
+    '</section>',
+  ];
+  const content: ReportContent = {
+    judged: traces.flatMap(({ viewed }) => viewed ?? []),
+    models: entries.map(({ viewedModel }) => viewedModel),
+  };
+  const page = (await import('@synod/page')).pageText(content);
+  return page.replace('<body>', () => `<body>\n${overview.join('\n')}`);
 }

@@ -3,6 +3,7 @@ import type { ValidatedTrace } from '@synod/page';
 import { withExcerpt } from '@synod/tla/internal';
 import type { ShardReport } from '@synod/validate';
 import type { JunitCase } from '../../terminal/junit-xml.js';
+import type { ViewedModel } from '../page/viewed-models.js';
 import { caseAnnotations } from '../reports/github.js';
 import type { Model } from './find-models.js';
 import { type Problem, problemText } from './problem.js';
@@ -22,7 +23,9 @@ export interface Row {
   readonly model?: Partial<Model> & { readonly expected?: string };
   /** The JSON of `synod explore`, or an execution in that of `synod validate`. */
   readonly result?: unknown;
+  /** With --html: the trace, and the model with its counterexample. */
   readonly viewed?: ValidatedTrace | undefined;
+  readonly viewedModel?: ViewedModel | undefined;
 }
 
 export interface JobResult {

@@ -12,6 +12,7 @@ import {
   withInstance,
 } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
+import type { ReportContent } from '@synod/page/internal';
 import { thousands } from '@synod/tla';
 import { type ConcludedTraces, groupByDirectory } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
@@ -89,7 +90,9 @@ export async function printReports(
     },
     async html() {
       const problems = [skippedText, shardLine, ...overridden].filter((line) => line !== undefined);
-      return (await import('@synod/page')).pageText({ judged: viewerTraces, problems });
+      const models = await (await import('../page/viewed-models.js')).traceModels(reports, options);
+      const content: ReportContent = { judged: viewerTraces, problems, models };
+      return (await import('@synod/page')).pageText(content);
     },
   });
 }

@@ -1,33 +1,47 @@
 import type { JSX } from 'preact';
 import { ConditionLine, ErrorMessage, Panel } from '../components/common.js';
-import { Highlighted } from '../components/highlight.js';
 import { StateTables } from '../components/state-tables.js';
-import type { Language } from '../syntax.js';
+import { CodeLines } from './action-panel.js';
 import { imageText } from './describe.js';
-import type { Level, StepImage } from './types.js';
+import type { CodeLine, Level, StepImage } from './types.js';
 
-interface ColumnProps {
+interface LevelProps {
   readonly title: string;
   readonly level: Level;
   readonly image: StepImage | undefined;
-  readonly before: StepImage | undefined;
-  readonly transcriptionOf: (module: string, name: string) => string | undefined;
 }
 
-/** One abstract specification: its step, the conjuncts of that step, its state and the mapping that yields the state. */
-export function LevelColumn({ title, level, image, before, transcriptionOf }: ColumnProps): JSX.Element {
-  const claim =
-    level.properties.length > 0 ? `PROPERTY ${level.properties.join(', ')}` : 'named only by a THEOREM';
+/** The step of one abstract specification, with its guards, or those that break. */
+export function LevelStep({ title, level, image }: LevelProps): JSX.Element {
   return (
-    <Panel title={title} aside={claim}>
-      <p class={`taken ${image?.kind ?? ''}`}>{image === undefined ? '…' : imageText(image)}</p>
+    <div class="level">
+      <h3>
+        {title} <code class={image?.kind}>{image === undefined ? '…' : imageText(image)}</code>
+      </h3>
       {image?.problem !== undefined && <ErrorMessage problem={image.problem} />}
       {image?.kind === 'unconstrained' && (
         <p class="muted small">The property allows this without a counterpart in {level.module}.</p>
       )}
       {image !== undefined && <Conditions image={image} />}
+    </div>
+  );
+}
+
+interface MappingProps extends LevelProps {
+  readonly before: StepImage | undefined;
+  readonly transcriptionOf: (module: string, name: string) => string | undefined;
+}
+
+const toLines = (text: string): readonly CodeLine[] =>
+  text.split('\n').map((line) => ({ line: 0, text: line }));
+
+/** The state of one abstract specification, and the mapping that yields it. */
+export function LevelState({ title, level, image, before, transcriptionOf }: MappingProps): JSX.Element {
+  const claim =
+    level.properties.length > 0 ? `PROPERTY ${level.properties.join(', ')}` : 'named only by a THEOREM';
+  return (
+    <Panel title={`State of ${title}`} aside={claim}>
       {image?.state !== undefined && <StateTables state={image.state} before={before?.state} />}
-      <h3>Mapping</h3>
       {level.mapping.map(({ variable, expression, definition }) => {
         const typeScript = definition && transcriptionOf(definition.module, definition.name);
         return (
@@ -35,11 +49,14 @@ export function LevelColumn({ title, level, image, before, transcriptionOf }: Co
             <code>
               {variable} {'<-'} {expression}
             </code>
-            <code class="muted"> = {image?.state?.[variable] ?? '…'}</code>
             {definition !== undefined && (
-              <Source text={' '.repeat(definition.span.column - 1) + definition.span.text} language="tla" />
+              <CodeLines
+                title="TLA+"
+                language="tla"
+                lines={toLines(' '.repeat(definition.span.column - 1) + definition.span.text)}
+              />
             )}
-            {typeScript !== undefined && <Source text={typeScript} language="typeScript" />}
+            {typeScript !== undefined && <CodeLines title="TypeScript" lines={toLines(typeScript)} />}
           </div>
         );
       })}
@@ -87,18 +104,5 @@ function Conditions({ image: { kind, label, conditions, ties = [] } }: { image: 
         </p>
       )}
     </>
-  );
-}
-
-function Source({ text, language }: { text: string; language: Language }): JSX.Element {
-  // Wrapping would move bullets out of their columns, so such a text scrolls.
-  const hasColumns = language === 'tla' && text.includes('\n');
-  return (
-    <figure>
-      <figcaption>{language === 'tla' ? 'TLA+' : 'TypeScript'}</figcaption>
-      <pre class={hasColumns ? 'source' : 'source wrapped'} tabIndex={hasColumns ? 0 : undefined}>
-        <Highlighted text={text} language={language} />
-      </pre>
-    </figure>
   );
 }

@@ -1,0 +1,37 @@
+// Runs that the page shows as they were found, so that it need not be able to evaluate their specification.
+import { thousands } from '@synod/tla';
+import type { EnabledStep, Path, ValidatedTrace, Violation } from '../types.js';
+
+export interface GivenRun {
+  readonly steps: readonly EnabledStep[];
+  readonly violation?: Violation | undefined;
+  /** Set for a trace: the number of its events up to each state. */
+  readonly positions?: readonly number[];
+}
+
+export function checkedRun(
+  behaviour: (Path & { readonly violation?: Violation }) | undefined,
+): GivenRun | undefined {
+  const { path = [], states = [], violation } = behaviour ?? {};
+  const steps = states.map((state, index) => ({
+    label: index === 0 ? '' : (path[index] ?? ''),
+    to: -1,
+    state,
+  }));
+  return steps.length === 0 ? undefined : { steps, violation };
+}
+
+/** The last stretch of the allowed events for which a result has all states. */
+export function observedRun(result: ValidatedTrace | undefined): GivenRun | undefined {
+  if (result?.start === undefined) return undefined;
+  const events = result.steps.slice(0, result.allowed);
+  const gap = events.findLastIndex(({ state, isHidden }) => state === undefined && isHidden !== true);
+  const rows = [{ text: '', state: result.start }, ...events].flatMap(({ text, state }, position) =>
+    state === undefined || (gap >= 0 && position <= gap + 1) ? [] : { text, state, position },
+  );
+  const steps = rows.map(({ text, state, position }, index): EnabledStep => {
+    const label = index === 0 && position > 0 ? `after ${thousands(position)} events` : text;
+    return { label, state, to: -1, isObserved: true };
+  });
+  return steps.length === 0 ? undefined : { steps, positions: rows.map(({ position }) => position) };
+}

@@ -1,0 +1,208 @@
+import { counted, thousands } from '@synod/tla';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { ErrorMessage, Progress, ViewHeader } from '../components/common.js';
+import { GroupedMenu } from '../components/grouped-menu.js';
+import { VerdictMessage, Warnings } from '../components/verdict.js';
+import { isViolation, verdictText } from '../describe/trace.js';
+import { maxSearchStates } from '../limits.js';
+import type { EnabledStep } from '../types.js';
+import { useTask } from '../worker/use-task.js';
+import {
+  changedFiles,
+  hasRootModule,
+  newWorkspace,
+  originalOf,
+  type Workspace,
+} from '../workspace/workspace.js';
+import { disagreement, firstFailure, levelTitle, runSummary } from './describe.js';
+import { exampleRun } from './examples.js';
+import type { Scene, SceneProps } from './use-scene.js';
+
+export function ModelMenu({
+  library: { bundled },
+  navigation,
+}: Pick<SceneProps, 'library' | 'navigation'>): JSX.Element {
+  return (
+    <GroupedMenu
+      label="All specifications"
+      groups={bundled.modelGroups.map(({ group, models }) => ({
+        group,
+        entries: models.map(({ root, title }) => ({ name: root, title })),
+      }))}
+      current={navigation.workspace.source.root}
+      onSelect={(root) => navigation.open('specification', newWorkspace(bundled.source(root)))}
+    />
+  );
+}
+
+/** The worst that is known about the run, or else a summary of it. */
+function headlineOf(scene: Scene, title: string): { readonly text: string; readonly isViolation: boolean } {
+  const { model, run, explanations, violation, details, consensus } = scene;
+  const failure = model && firstFailure(model, explanations);
+  const [invariant] = details.violated ?? [];
+  const text =
+    disagreement(consensus, explanations[run.steps.length - 1]) ??
+    (failure?.isViolation === true ? failure.text : violation?.headline) ??
+    (invariant && `${invariant.label} is violated.`);
+  if (text !== undefined) return { text, isViolation: true };
+  return (
+    failure ?? {
+      text: (model && runSummary(model, explanations)) ?? `${title}, step by step.`,
+      isViolation: false,
+    }
+  );
+}
+
+export function RunHeader({ scene }: { scene: Scene }): JSX.Element {
+  const { library, navigation, workspace, search, run } = scene;
+  const { source, entry, traces, expressions } = workspace;
+  const { title, description } = library.bundled.modelInfo(source.root);
+  const { text, isViolation: isRed } = headlineOf(scene, title);
+  const stopped = `Inconclusive: the search was stopped after ${thousands(search.states ?? 0)} states, so nothing was decided.`;
+  const toggleSearch = (): void =>
+    navigation.update(
+      search.isRunning
+        ? { find: false, caption: { verdict: 'inconclusive', summary: stopped } }
+        : { find: true, at: undefined, action: undefined, caption: undefined },
+    );
+  const restart = (fields: Partial<Workspace>): void =>
+    navigation.open('specification', newWorkspace(source, { entry, traces, expressions, ...fields }));
+  const [first] = run.steps;
+  const reset = { path: [''], states: first?.label === '' ? [first.state] : undefined };
+  const example = library.bundled.isBundled(source, source.root) ? exampleRun(source.root) : [];
+  const hasExample = run.steps.length < 2 && example.length > 0;
+  return (
+    <ViewHeader
+      headline={text}
+      isViolation={isRed}
+      description={description === undefined ? (isRed ? title : undefined) : `${title}: ${description}`}
+    >
+      <ModelMenu {...{ library, navigation }} />
+      <button type="button" class="btn" onClick={toggleSearch}>
+        {search.isRunning ? 'Stop search' : 'Find counterexample'}
+      </button>
+      <button type="button" class="btn" onClick={() => restart(hasExample ? { path: example } : reset)}>
+        {hasExample ? 'Example run' : 'Reset'}
+      </button>
+    </ViewHeader>
+  );
+}
+
+/** Errors, progress, verdicts, and what the view leaves out. */
+export function RunNotices({ scene }: { scene: Scene }): JSX.Element {
+  const { workspace, model, run, search, validation, checked, navigation } = scene;
+  const { result } = search;
+  const problem = scene.problem ?? search.problem ?? run.problem;
+  const { report } = validation.result ?? {};
+  const caption =
+    workspace.caption ??
+    (checked?.says !== undefined && checked.violation === undefined
+      ? { verdict: checked.verdict ?? 'inconclusive', summary: checked.says }
+      : undefined);
+  return (
+    <>
+      {problem !== undefined && result?.summary.includes(problem.message) !== true && (
+        <ErrorMessage problem={problem} />
+      )}
+      {scene.isCompiling && model === undefined && <Progress>Compiling {workspace.source.root}…</Progress>}
+      {validation.isRunning && <Progress>Validating the trace…</Progress>}
+      {search.isRunning && (
+        <Progress>
+          Searching for a counterexample: {thousands(search.states ?? 0)} states, of at most{' '}
+          {thousands(maxSearchStates)}…
+        </Progress>
+      )}
+      {result !== undefined && (
+        <VerdictMessage {...result} summary={[result.summary, ...remarks(scene)].join(' ')} />
+      )}
+      {result === undefined && caption !== undefined && <VerdictMessage {...caption} unchecked={[]} />}
+      {run.steps[0]?.isObserved === true && report !== undefined && (
+        <p class={isViolation(report) ? 'error' : 'notice'}>
+          {verdictText(report)} This run follows the events that are allowed.{' '}
+          <a href={navigation.linkTo('logs')}>Show the trace</a>
+        </p>
+      )}
+      <Warnings warnings={result?.warnings ?? model?.warnings ?? []} />
+      <Damage scene={scene} />
+    </>
+  );
+}
+
+/** What a pass does not cover. */
+function remarks({ search: { result }, model, switches: { guards, off } }: Scene): readonly string[] {
+  if (result?.verdict !== 'passed' || model === undefined) return [];
+  const removed = guards.filter(({ id }) => off.includes(id)).map(({ text }) => text);
+  const unsearched = model.levels
+    .filter(({ properties }) => properties.length === 0)
+    .map((level) => levelTitle(level, model));
+  return [
+    removed.length > 0 ? `Switched off: ${removed.join(', ')}.` : [],
+    unsearched.length > 0 ? `Not searched, because no PROPERTY names it: ${unsearched.join(', ')}.` : [],
+  ].flat();
+}
+
+/** Offers to show what a weaker specification leads to. */
+function Damage({ scene }: { scene: Scene }): JSX.Element | null {
+  const { library, navigation, workspace, model, run, explanations, consensus, search } = scene;
+  const { source, off, entry } = workspace;
+  const [request, setRequest] = useState<readonly EnabledStep[]>();
+  const agreement = consensus.map((level) => `${model?.levels[level]?.name}!Inv`).join(' /\\ ');
+  const task = useTask(
+    request === run.steps
+      ? (worker) =>
+          worker.call(
+            'continueToViolation',
+            source,
+            off,
+            request.map(({ state }) => state),
+            agreement,
+          )
+      : undefined,
+    [source, off],
+  );
+  const { result } = task;
+  useLayoutEffect(() => {
+    if (typeof result === 'object') run.branch(result.from, result);
+  }, [result]);
+  const original = originalOf(library, source.root, entry).source;
+  const isWeakened = off.length > 0 || (hasRootModule(original) && changedFiles(source, original).length > 0);
+  const canContinue =
+    isWeakened && consensus.length > 0 && disagreement(consensus, explanations.at(-1)) === undefined;
+  const isHarmless = search.result?.verdict === 'passed' || result === 'unreachable';
+  const three: Workspace = newWorkspace(
+    { ...library.bundled.source('MCPaxosThree'), files: source.files },
+    { off, find: true },
+  );
+  const hasLarger = isHarmless && source.root === 'MCPaxosTiny' && entry === undefined;
+  if (!canContinue && !hasLarger) return null;
+  return (
+    <div class="toolbar damage">
+      {task.isRunning && <Progress>Searching for two chosen values…</Progress>}
+      {task.problem !== undefined && <ErrorMessage problem={task.problem} />}
+      {result === 'unreachable' && (
+        <p role="status">
+          No continuation of this run, or of a part of it, chooses two values in this model.
+        </p>
+      )}
+      {result === 'limit' && (
+        <p role="status">Inconclusive: the search stopped after {counted(maxSearchStates, 'state')}.</p>
+      )}
+      {canContinue && !isHarmless && result === undefined && (
+        <button
+          type="button"
+          class="btn primary"
+          onClick={() => setRequest(task.isRunning ? undefined : run.steps)}
+        >
+          {task.isRunning ? 'Stop' : 'Continue until two values are chosen'}
+        </button>
+      )}
+      {hasLarger && <p>With two ballots, no quorum reports two different votes.</p>}
+      {hasLarger && (
+        <button type="button" class="btn primary" onClick={() => navigation.open('specification', three)}>
+          Search with three ballots
+        </button>
+      )}
+    </div>
+  );
+}

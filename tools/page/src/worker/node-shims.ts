@@ -1,0 +1,26 @@
+// Takes the place of the Node modules that the Paxos kit imports. `build.mjs` substitutes it.
+import { str } from 'crc-32';
+
+export { Buffer } from 'buffer';
+
+export const crc32 = (text: string): number => str(text) >>> 0;
+
+function fail(message: string): never {
+  throw new Error(message);
+}
+
+/** The kit uses files only for a run that does not fit in memory. */
+const noFile = (): never => fail('a browser has none, so use "synod page FILE"');
+
+export {
+  noFile as closeSync,
+  noFile as openSync,
+  noFile as readSync,
+  noFile as unlinkSync,
+  noFile as writeSync,
+  noFile as randomUUID,
+};
+export const tmpdir = (): string => 'a temporary directory';
+export const join = (...parts: readonly string[]): string => parts.join('/');
+const assert: { readonly fail: typeof fail } = { fail };
+export default assert;
