@@ -51,9 +51,10 @@ export class BundledContent {
   }
 
   /** The title and description of a model. The title of a user's model is its name. */
-  modelInfo(root: string): ModelGroup['models'][number] {
+  modelInfo(source: ModelSource): ModelGroup['models'][number] {
+    const { root } = source;
     const info = this.modelGroups.flatMap(({ models }) => models).find((model) => model.root === root);
-    return info ?? { root, title: root };
+    return info !== undefined && this.isBundled(source, root) ? info : { root, title: root };
   }
 
   source(root: string): ModelSource {
@@ -109,8 +110,7 @@ export class BundledContent {
     const cfgRoot = cfg?.name.replace(/\.cfg$/, '');
     if (cfg !== undefined && `${cfgRoot}.tla` in specs)
       return { ...this.source(cfgRoot ?? ''), cfg: cfg.text };
-    const [trace] = traces;
-    if (trace === undefined) throw new Error('Open a .tla file or a trace together with this file.');
+    if (traces.length === 0) throw new Error('Open a .tla file or a trace together with this file.');
     const { spec = 'Paxos', model, constants } = headerOf(files);
     const isKit = model === undefined && cfg === undefined;
     if (isKit && spec === 'ObservedPaxos') return this.source(paxosKitRoot);
@@ -132,7 +132,7 @@ export class BundledContent {
     return {
       root,
       files: { ...specs, [`${root}.tla`]: text },
-      cfg: cfgForTrace(base.cfg, constants, trace.text),
+      cfg: cfgForTrace(base.cfg, constants, traces.map((file) => file.text).join('\n')),
       quotedConstants: Object.keys(constants).filter((name) => formatConstant(constants[name]).includes('"')),
     };
   }
@@ -150,7 +150,7 @@ const firstLine = (text: string): string => text.trimStart().split('\n', 1)[0] ?
 /** Parses the log mapping, or else the first trace's header. Returns an empty header if the text is not JSON. */
 export function headerOf(files: readonly OpenedFile[]): TraceHeader {
   const { mapping, traces } = groupFiles(files);
-  const text = mapping?.text ?? firstLine(traces[0]?.text ?? '');
+  const text = mapping?.text ?? firstLine(traces.find((trace) => /\S/.test(trace.text))?.text ?? '');
   try {
     return (JSON.parse(text.trimStart()) ?? {}) as TraceHeader;
   } catch {

@@ -10,3 +10,4 @@ export { isMapping } from './opened-files.js';
 export { storyModels } from './story-models.js';
 export { splitSyntax } from './syntax.js';
 export type { ReportContent } from './types.js';
+export { uniqueNames } from './unique-names.js';

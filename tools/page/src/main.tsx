@@ -1,3 +1,4 @@
+import { formatError, InputError } from '@synod/tla';
 import { type JSX, render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { BundledContent, type BundledFiles } from './bundled-files.js';
@@ -86,12 +87,11 @@ function Page(): JSX.Element {
   const showCounterexample = (root: string): void =>
     openSpecification({ source: bundled.source(root), path: [], find: true });
   const { open, openError, openCount } = useFileOpener(navigation, openScenario);
-  const subject = { specification: bundled.modelInfo(source.root).title, logs: traces[0]?.name }[view];
+  const subject = { specification: bundled.modelInfo(source).title, logs: traces[0]?.name }[view];
   useLayoutEffect(() => {
     document.title = [subject, views[view], 'Synod'].filter(Boolean).join(' – ');
   });
-  const showsProblems =
-    view === 'coverage' || (view === 'logs' && library.entries[workspace.entry ?? -1]?.result !== undefined);
+  const showsProblems = view === 'coverage' || (view === 'logs' && traces.length === 0);
   return (
     <>
       <NavigationBar {...{ views, navigation, open }} />
@@ -113,7 +113,9 @@ function Page(): JSX.Element {
           )}
           {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
           {view === 'specification' && <SpecificationView {...{ library, navigation, search, validation }} />}
-          {view === 'logs' && <TracesView {...{ library, navigation, validation }} />}
+          {view === 'logs' && (
+            <TracesView {...{ library, navigation, validation }} isReport={content.judged !== undefined} />
+          )}
         </ErrorBoundary>
       </main>
       <ShortcutsDialog />
@@ -126,7 +128,7 @@ function useFileOpener(
   navigation: Navigation,
   openScenario: (scenario: Scenario) => void,
 ): {
-  readonly open: (files: readonly OpenedFile[]) => void;
+  readonly open: (files: readonly File[]) => void;
   readonly openError: string | undefined;
   readonly openCount: number;
 } {
@@ -152,16 +154,21 @@ function useFileOpener(
   };
   const latest = useRef(open);
   latest.current = open;
+  const read = (files: readonly File[]): void =>
+    void readFiles(files).then(
+      (texts) => latest.current(texts),
+      (error: unknown) => setOpenError(error instanceof InputError ? formatError(error) : String(error)),
+    );
   // Use a layout effect, so that a drop before the first paint is not lost.
   useLayoutEffect(() => {
     addEventListener('dragover', (event) => event.preventDefault());
     addEventListener('drop', (event) => {
       event.preventDefault();
-      void readFiles(event.dataTransfer?.files ?? []).then((files) => latest.current(files));
+      read([...(event.dataTransfer?.files ?? [])]);
     });
     if (isSchedule(content.files?.[0]?.text ?? '') && navigation.view === 'start') open(content.files ?? []);
   }, []);
-  return { open, openError, openCount };
+  return { open: read, openError, openCount };
 }
 
 /** The report of `synod coverage`. Its behaviours can be opened if its model is bundled. */

@@ -44,17 +44,17 @@ export function rootModule(
   const names = modules.map(({ name }) => name.replace(/\.tla$/, ''));
   const cfgOf = (module: string | undefined): OpenedFile | undefined =>
     cfgs.find(({ name }) => name === `${module}.cfg`);
-  const imported = new Set(
-    modules.flatMap(({ text }) =>
-      [...text.matchAll(/\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g)].flatMap(([, list = '']) =>
-        list.split(/[\s,]+/),
-      ),
-    ),
-  );
+  const imported = new Set(modules.flatMap(({ text }) => importsOf(text)));
   const root = names.find(cfgOf) ?? names.find((name) => !imported.has(name)) ?? names[0];
   if (cfgOf(root) === undefined && cfgs.length > 1)
     throw new Error(`Open only one of the cfg files ${namesOf(cfgs)}.`);
   return { root, cfg: cfgOf(root) ?? cfgs[0] };
+}
+
+/** The modules that a module extends or instantiates. */
+export function importsOf(text: string): readonly string[] {
+  const lists = text.matchAll(/\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g);
+  return [...lists].flatMap(([, list = '']) => list.split(/[\s,]+/));
 }
 
 const namesOf = (files: readonly OpenedFile[]): string => files.map(({ name }) => name).join(', ');

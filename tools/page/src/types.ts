@@ -225,4 +225,6 @@ export interface PageContent {
 export interface ReportContent extends PageContent {
   /** The model of each trace in `judged`, if it has one, followed by the models that were checked. */
   readonly models?: readonly (SpecificationViewState | undefined)[];
+  /** The name of each in the same order, by which links find it even after the report is written again. */
+  readonly names?: readonly string[];
 }

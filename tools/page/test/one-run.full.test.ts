@@ -108,7 +108,12 @@ function testWorkspace(visit: Visit): void {
     await expectText(page, 'state 3 of 4');
     await takeStep(page, 'Read("bob")');
     await expectHash(page, 'from=2');
-    const linked = await visit(await hashOf(page));
+    const hash = await hashOf(page);
+    await goToLineEnd(page, 9);
+    await page.keyboard.type(' /\\ balance > 5');
+    await expectText(page, 'The trace no longer reaches the state');
+    await expectText(page, 'state 2 of 2');
+    const linked = await visit(hash);
     for (const text of ['state 4 of 4', 'pc[c] = "idle"']) await expectText(linked, text);
     await press(linked, 'Show the trace');
     await expectText(linked, bankFailure);
@@ -243,6 +248,26 @@ function testSteps(visit: Visit): void {
     );
   });
 
+  it('neither moves a switch to another guard, nor takes another step after a reload', async () => {
+    const page = await visit('');
+    await drop(
+      page,
+      modelFiles("Init == x = 0\nNext == \\E k \\in 1..2 : x < 9\n  /\\ k > 1 /\\ x' = x + k", ''),
+    );
+    await press(page, 'Next k > 1');
+    await takeStep(page, "x' = 1");
+    await expectText(page, 'bypasses the guard k > 1');
+    await press(page, 'Next k > 1');
+    await expectText(page, 'Next is not enabled in state 1');
+    await expectHash(page, '~-1');
+    await press(page, 'Next k > 1');
+    await expectText(page, 'bypasses the guard k > 1');
+    await goToLineEnd(page, 5);
+    await page.keyboard.type(' /\\ x < 8');
+    await page.waitForSelector('[aria-label="Next x < 8"]');
+    expect(await page.$$('[aria-checked=false]')).toEqual([]);
+  });
+
   it('keeps the focus in the list of steps and among the messages', async () => {
     const page = await visit('#specification');
     await expectText(page, 'ballot 0 starts');
@@ -285,6 +310,16 @@ function testReports(visit: Visit): void {
       'quorum.ndjson': noQuorum.replace(/.*"Accept".*\n/, (line) => line + line.replaceAll('n2', 'n3')),
     });
     await expectText(page, 'The trace conforms');
+  });
+
+  it('refuses a file that is not Unicode, whose values it could confuse', async () => {
+    const page = await visit('');
+    await page.evaluate(() => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array([0x22, 0xe9, 0x22])], 'latin.ndjson'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+    });
+    await expectText(page, 'latin.ndjson:1');
   });
 
   it("shows the specification and the run of a trace's report", async () => {

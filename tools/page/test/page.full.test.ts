@@ -153,7 +153,7 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const broken = join(dir, 'broken.html');
     const content =
-      '<script type="application/json" id="content">{"judged":[{"report":{"against":""}}]}</script>';
+      '<script type="application/json" id="content">{"judged":[{"report":{"against":"","files":[]}}]}</script>';
     writeFileSync(broken, readFileSync(file, 'utf8').replace('<body>', `<body>${content}`));
     const { page } = await open(browser, '', broken);
     await expectText(page, 'This view cannot be shown');

@@ -72,6 +72,23 @@ Next == Step`);
     expect(names).toEqual(['Init', 'Phase1a', undefined]);
   });
 
+  it.each([
+    ['B(bob)', 'B', '"bob" # "x"'],
+    ['B(bob, 1)', 'B', '"bob" # "x"'],
+    ['B', 'B', '"ann" # "x"'],
+  ])(
+    "are those of the action that a trace's event names, if others have its effect: %s",
+    async (label, name, values) => {
+      const source = model(`Init == x = 0
+A(w) == w # "x" /\\ x' = 1
+B(w, k) == w # "x" /\\ x' = k
+Next == \\E w \\in {"ann", "bob"} : A(w) \\/ B(w, 1)`);
+      const step = { label, to: -1, state: { x: '1' }, isObserved: true } as const;
+      const { definitions, parts } = (await Explainer.open(source)).explain({ x: '0' }, step);
+      expect([definitions[0]?.name, parts[0]?.values]).toEqual([name, values]);
+    },
+  );
+
   it('are absent, as are its images, if a trace has hidden steps before it', async () => {
     const { run } = await explainRun(paxos, exampleRun('MCPaxosTiny'));
     const jump = { label: 'Phase2b(a2)', to: -1, state: run[6]?.state ?? {}, isObserved: true } as const;
@@ -102,6 +119,17 @@ describe('a guard that is switched off', () => {
       expect(marks.flat()).toContain(id);
     },
   );
+
+  it('is marked in an arm of a CASE', async () => {
+    const source = model("Init == x = 0\nNext == CASE x = 1 -> x' = 0 [] x = 0 -> (x > 6 /\\ x' = 2)");
+    const { steps } = await explainRun(source, ['0', 'Next'], ['Next.1']);
+    expect(steps[1]?.bypassed).toEqual(['Next.1']);
+  });
+
+  it('is never a mere TRUE', async () => {
+    const { outline } = await Explainer.open(model("Init == x = 0\nNext == TRUE /\\ x < 1 /\\ x' = 1"));
+    expect(outline.guards.map(({ text }) => text)).toEqual(['x < 1']);
+  });
 
   it('may contain another that is switched off', async () => {
     const { steps } = await explainRun(three, exampleRun('MCPaxosThree'), ['Phase2a.3', highestVote]);

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { escapeInvisible } from '@synod/conformance/text';
+import { key } from '@synod/tla';
 import { validateTraces } from '@synod/validate';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -69,8 +71,8 @@ describe('a link', () => {
 
   it.each([
     ['#specification/Bank/0', 'Bank, which is not in this page'],
-    ['#specification/MCPaxosTiny?entry=3', 'not in this page'],
-    ['#logs?entry=3', 'not in this page'],
+    ['#specification/MCPaxosTiny?entry=A.cfg', 'not in this page'],
+    ['#logs?entry=a.ndjson', 'not in this page'],
     ['#logs/MCPaxosTiny*?traces=tab.x', 'this tab has no copy'],
   ])('is refused if the page lacks its files: %s', (link, message) => {
     expect(() => follow(link)).toThrow(message);
@@ -84,6 +86,17 @@ describe('a link', () => {
     ['#code/VoteFor/80', { source: { root: 'MCVoting' }, action: 'VoteFor', line: 80 }],
   ])('of an earlier release still works: %s', (link, expected) => {
     expect(follow(link)).toMatchObject(expected);
+  });
+
+  it('finds a row of a report by its name, whatever its position', () => {
+    const report = (...names: string[]) =>
+      libraryOf(
+        { names, models: names.map((cfg) => ({ source: { root: 'Bank', files: bank, cfg }, path: [] })) },
+        bundled,
+      );
+    const link = linkTo('specification', entryWorkspace(report('A', 'B'), 0), report('A', 'B'));
+    expect(follow(link, report('B', 'A')).source.cfg).toBe('A');
+    expect(() => follow(link, report('B'))).toThrow('not in this page');
   });
 
   it("tells a report's model from the bundled one of the same name", () => {
@@ -104,6 +117,7 @@ describe('files that are opened one after another', () => {
     [module, cfg, bankTrace],
     [bankTrace, module, cfg],
     [bank, bankTrace, module],
+    [{ 'Lock.tla': '---- MODULE Lock ----\n====' }, bankTrace, bank],
   ])('are the same as if opened together (%#)', (...groups) => {
     expect(opening(...groups)).toEqual(whole);
   });
@@ -112,6 +126,13 @@ describe('files that are opened one after another', () => {
     const model = { 'MC.tla': '---- MODULE MC ----\nEXTENDS Bank\n====', 'MC.cfg': bank['Bank.cfg'] };
     for (const { source } of [opening(bank, model), opening(model, module)])
       expect(source).toMatchObject({ root: 'MC', cfg: bank['Bank.cfg'], files: module });
+  });
+
+  it('keep the cfg file of a bundled model for a trace of its specification, and no other', () => {
+    const own = { 'MCPaxosTiny.cfg': start.source.cfg.replace(/Quorum = .*/, 'Quorum = {{a1, a2, a3}}') };
+    const traceOf = (spec: string) => ({ 'run.ndjson': JSON.stringify({ trace: 1, spec }) });
+    expect(opening(own, traceOf('Paxos')).source.cfg).toBe(own['MCPaxosTiny.cfg']);
+    expect(opening(own, traceOf('Voting')).source.root).toBe('MCVoting');
   });
 
   it('replace those that they have nothing to do with', () => {
@@ -131,6 +152,15 @@ it('gives the verdict of the command on a run of the Paxos kit', async () => {
   const [expected] = (await validateTraces([file])).executions;
   expect([report.verdict, report.matched]).toEqual(['diverges', expected?.matched]);
   expect(report.divergence?.first).toEqual(expected?.divergence?.first);
+  const files = [
+    { name: 'a.ndjson', bytes: Buffer.from('') },
+    { name, bytes },
+  ];
+  const joined = await validatePaxosRun(files, opening({ 'a.ndjson': '', [name]: bytes.toString() }).source);
+  expect(joined.report).toMatchObject({
+    verdict: 'diverges',
+    warnings: [expect.stringContaining('a.ndjson: no events')],
+  });
 });
 
 it('shows the end of a long trace without calling its first state initial', () => {
@@ -146,6 +176,12 @@ it('shows the end of a long trace without calling its first state initial', () =
     ['after 2 events', 'C'],
     [2, 4],
   ]);
+});
+
+it('restores the invisible characters in the states of a trace', () => {
+  const state = { x: key(['a\u200db\u{e0001}', '\\u200d', '##[']) };
+  const result = escapeInvisible({ ...bundled.exampleResult, start: state, steps: [], allowed: 0 });
+  expect(observedRun(result)?.steps[0]?.state).toEqual(state);
 });
 
 it('embeds a module once, however many models use it', () => {

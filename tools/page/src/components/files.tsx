@@ -1,28 +1,19 @@
+import { decodeText } from '@synod/tla';
 import type { JSX } from 'preact';
 import type { OpenedFile } from '../types.js';
 
-/** Reads files as text. The encoding is UTF-8, unless a file starts with a UTF-16 byte order mark. */
-export function readFiles(files: Iterable<File>): Promise<readonly OpenedFile[]> {
+/** @throws InputError if a file is neither UTF-8 nor UTF-16 */
+export function readFiles(files: readonly File[]): Promise<readonly OpenedFile[]> {
   return Promise.all(
-    Array.from(files, async (file) => {
-      const bytes = new Uint8Array(await file.arrayBuffer());
-      const [first, second] = bytes;
-      const encoding =
-        first === 0xff && second === 0xfe
-          ? 'utf-16le'
-          : first === 0xfe && second === 0xff
-            ? 'utf-16be'
-            : 'utf-8';
-      return { name: file.name, text: new TextDecoder(encoding).decode(bytes) };
-    }),
+    files.map(async (file) => ({
+      name: file.name,
+      text: decodeText(new Uint8Array(await file.arrayBuffer()), { file: file.name }),
+    })),
   );
 }
 
 /** A button that opens files. */
-export function OpenFiles(props: {
-  label: string;
-  open: (files: readonly OpenedFile[]) => void;
-}): JSX.Element {
+export function OpenFiles(props: { label: string; open: (files: readonly File[]) => void }): JSX.Element {
   return (
     <label class="btn file">
       {props.label}
@@ -30,10 +21,9 @@ export function OpenFiles(props: {
         type="file"
         multiple
         onChange={({ currentTarget }) => {
-          const reading = readFiles(currentTarget.files ?? []);
+          props.open([...(currentTarget.files ?? [])]);
           // Reset the input, so that the same file can be opened again.
           currentTarget.value = '';
-          void reading.then(props.open);
         }}
       />
     </label>

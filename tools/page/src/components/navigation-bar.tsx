@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import { markPath } from '../mark.js';
-import type { OpenedFile } from '../types.js';
 import type { Navigation } from '../workspace/use-address.js';
 import { OpenFiles } from './files.js';
 
@@ -8,7 +7,7 @@ interface BarProps {
   /** The title of each view. */
   readonly views: { readonly [name: string]: string };
   readonly navigation: Navigation;
-  readonly open: (files: readonly OpenedFile[]) => void;
+  readonly open: (files: readonly File[]) => void;
 }
 
 export function NavigationBar({ views, navigation: { view, linkTo }, open }: BarProps): JSX.Element {

@@ -21,6 +21,12 @@ export function checkedRun(
   return steps.length === 0 ? undefined : { steps, violation };
 }
 
+/** Undoes `escapeInvisible`, whose escapes are not TLA+. */
+const unescaped = (text: string): string =>
+  text.replace(/\\\\|\\u(?:\{([\da-f]{5,6})\}|([\da-f]{4}))/g, (match, long?: string, short?: string) =>
+    match === '\\\\' ? match : String.fromCodePoint(Number.parseInt(long ?? short ?? '', 16)),
+  );
+
 /** The last stretch of the allowed events for which a result has all states. */
 export function observedRun(result: ValidatedTrace | undefined): GivenRun | undefined {
   if (result?.start === undefined) return undefined;
@@ -31,7 +37,12 @@ export function observedRun(result: ValidatedTrace | undefined): GivenRun | unde
   );
   const steps = rows.map(({ text, state, position }, index): EnabledStep => {
     const label = index === 0 && position > 0 ? `after ${thousands(position)} events` : text;
-    return { label, state, to: -1, isObserved: true };
+    return {
+      label: unescaped(label),
+      state: Object.fromEntries(Object.entries(state).map(([name, value]) => [name, unescaped(value)])),
+      to: -1,
+      isObserved: true,
+    };
   });
   return steps.length === 0 ? undefined : { steps, positions: rows.map(({ position }) => position) };
 }

@@ -57,8 +57,9 @@ function headlineOf(scene: Scene, title: string): { readonly text: string; reado
 export function RunHeader({ scene }: { scene: Scene }): JSX.Element {
   const { library, navigation, workspace, search, run } = scene;
   const { source, entry, traces, expressions } = workspace;
-  const { title, description } = library.bundled.modelInfo(source.root);
+  const { title, description } = library.bundled.modelInfo(source);
   const { text, isViolation: isRed } = headlineOf(scene, title);
+  const name = library.entries[entry ?? -1]?.name ?? title;
   const stopped = `Inconclusive: the search was stopped after ${thousands(search.states ?? 0)} states, so nothing was decided.`;
   const toggleSearch = (): void =>
     navigation.update(
@@ -76,7 +77,13 @@ export function RunHeader({ scene }: { scene: Scene }): JSX.Element {
     <ViewHeader
       headline={text}
       isViolation={isRed}
-      description={description === undefined ? (isRed ? title : undefined) : `${title}: ${description}`}
+      description={
+        description === undefined
+          ? text.startsWith(`${name},`)
+            ? undefined
+            : name
+          : `${name}: ${description}`
+      }
     >
       <ModelMenu {...{ library, navigation }} />
       <button type="button" class="btn" onClick={toggleSearch}>
@@ -93,7 +100,7 @@ export function RunHeader({ scene }: { scene: Scene }): JSX.Element {
 export function RunNotices({ scene }: { scene: Scene }): JSX.Element {
   const { workspace, model, run, search, validation, checked, navigation } = scene;
   const { result } = search;
-  const problem = scene.problem ?? search.problem ?? run.problem;
+  const problem = scene.problem ?? search.problem ?? validation.problem ?? run.problem;
   const { report } = validation.result ?? {};
   const caption =
     workspace.caption ??
@@ -174,7 +181,8 @@ function Damage({ scene }: { scene: Scene }): JSX.Element | null {
     { ...library.bundled.source('MCPaxosThree'), files: source.files },
     { off, find: true },
   );
-  const hasLarger = isHarmless && source.root === 'MCPaxosTiny' && entry === undefined;
+  const isTiny = source.root === 'MCPaxosTiny' && entry === undefined && source.cfg === original.cfg;
+  const hasLarger = isHarmless && isWeakened && isTiny;
   if (!canContinue && !hasLarger) return null;
   return (
     <div class="toolbar damage">

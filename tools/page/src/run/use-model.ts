@@ -44,7 +44,7 @@ export function useModel(source: ModelSource, off: readonly string[]): ModelStat
   }, [version]);
   useLayoutEffect(() => () => current.current?.stop(), []);
   const isCompiling = last.version !== version;
-  const model = last.model?.source.root === source.root ? last.model : undefined;
+  const { model } = last;
   return { model, isCompiling, problem: isCompiling ? undefined : (last.problem ?? model?.problem) };
 }
 

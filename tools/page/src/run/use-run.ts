@@ -28,6 +28,10 @@ interface Replayed {
   readonly problem?: Problem | undefined;
 }
 
+const lostFork: Problem = {
+  message: 'The trace no longer reaches the state from which you took your own steps.',
+};
+
 const keyOf = ({ from, path }: Pick<Workspace, 'from' | 'path'>): string => JSON.stringify([from, path]);
 
 /** Encodes steps as the path that appears in the URL. */
@@ -47,10 +51,11 @@ export function useRun(
   given: GivenRun | undefined,
 ): Run {
   const isTrace = given?.positions !== undefined;
-  const from = isTrace ? workspace.from : undefined;
+  // An edit may have made the trace diverge before the state at which the run leaves it.
+  const from = isTrace && (workspace.from ?? -1) in given.steps ? workspace.from : undefined;
   const isGiven = given !== undefined && from === undefined;
   const [replayed, setReplayed] = useReplay(isGiven ? undefined : model, workspace, update, given);
-  const own = replayed.model?.source.root === workspace.source.root ? replayed.steps : undefined;
+  const own = workspace.from === from ? replayed.steps : undefined;
   const steps = useMemo(
     () => (isGiven ? given.steps : [...(given?.steps.slice(0, (from ?? 0) + 1) ?? []), ...(own ?? [])]),
     [given, from, own],
@@ -78,7 +83,7 @@ export function useRun(
   return {
     steps,
     index,
-    problem: isGiven ? undefined : replayed.problem,
+    problem: isGiven ? (isTrace && workspace.from !== undefined ? lostFork : undefined) : replayed.problem,
     goTo: (next) => update({ at: positions?.[next] ?? next, action: undefined }),
     branch: (last, rest) => update(fork(last, rest)),
     takeStep(step) {
@@ -95,6 +100,10 @@ export function useRun(
         : { ...fork(steps.length - 1, { path: [] }), at: workspace.at },
   };
 }
+
+/** No successor has this number, so a link stops where the run does, and does not take a namesake of the step. */
+const unnumbered = (label: string): string => `${withoutNumber(label)}~-1`;
+const withoutNumber = (label: string): string => label.replace(/~-?\d+$/, '');
 
 function useReplay(
   model: Model | undefined,
@@ -113,7 +122,10 @@ function useReplay(
     const show = (all: readonly EnabledStep[], problem?: Problem): void => {
       if (isStale) return;
       const steps = all.slice(start === undefined ? 0 : 1);
-      const numbered = states && [...toPath(steps, start === undefined).path, ...path.slice(steps.length)];
+      const numbered = states && [
+        ...toPath(steps, start === undefined).path,
+        ...path.slice(steps.length).map(unnumbered),
+      ];
       const stop = replayProblem(
         all.length,
         path[steps.length],
@@ -146,5 +158,5 @@ function replayProblem(
     };
   return label === undefined
     ? undefined
-    : { message: `${label} is not enabled in state ${last}, so the run stops there.` };
+    : { message: `${withoutNumber(label)} is not enabled in state ${last}, so the run stops there.` };
 }

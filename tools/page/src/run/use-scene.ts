@@ -62,8 +62,19 @@ export function useScene(props: SceneProps): Scene {
   const states = useMemo(() => steps.map(({ state }) => state), [steps]);
   const change = (changes: Partial<Workspace>): void => {
     // An edit may change what a step does, so the user's own steps are then found by their labels.
-    const byLabels = changes.source !== undefined && given === undefined && { states: undefined };
-    update({ ...run.portable(), ...byLabels, find: false, caption: undefined, ...changes });
+    const byLabels = changes.source !== undefined &&
+      given === undefined &&
+      run.problem === undefined && { states: undefined };
+    // A guard is known by its number, which an edit of a module may change.
+    const isRenumbered = changes.source !== undefined && changes.source.files !== source.files;
+    update({
+      ...run.portable(),
+      ...byLabels,
+      ...(isRenumbered && { off: [] }),
+      find: false,
+      caption: undefined,
+      ...changes,
+    });
   };
   const toggle = (id: string): void =>
     change({ off: off.includes(id) ? off.filter((other) => other !== id) : [...off, id] });

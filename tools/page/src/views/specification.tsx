@@ -31,7 +31,7 @@ export function SpecificationView(props: SceneProps): JSX.Element {
   const [headline, advice] = isKit
     ? ['A run of the Paxos kit has no states to step through.', 'Its rules are checked one slot at a time.']
     : [
-        `This page has no model of ${source.root} for the trace.`,
+        'This page has no model for the trace.',
         'To step through it, open the trace with its .tla and cfg files.',
       ];
   return (
@@ -201,9 +201,10 @@ function SelectedStep({ scene, step, children }: StepProps & { children: JSX.Ele
       {linked !== undefined && (
         <p class="notice">{linked.summary ?? linked.name}. Select a step to see its action, with values.</p>
       )}
-      {step.isObserved === true && explanation?.definitions.length === 0 && (
+      {step.isObserved === true && run.index > 0 && explanation?.definitions.length === 0 && (
         <p class="notice">
-          No single action leads here: the trace has hidden or repeated steps, or begins later.
+          No single action leads here: the trace has hidden or repeated steps, or the specification has been
+          edited since.
         </p>
       )}
       {definitions.map((definition, index) => (

@@ -52,10 +52,12 @@ interface TracesProps {
   readonly library: Library;
   readonly navigation: Navigation;
   readonly validation: Task<ValidatedTrace>;
+  /** A report never shows the example unasked, even if it has no trace. */
+  readonly isReport: boolean;
 }
 
 /** Shows a recorded trace and where it diverges: its first step that the specification does not allow. */
-export function TracesView({ library, navigation, validation }: TracesProps): JSX.Element {
+export function TracesView({ library, navigation, validation, isReport }: TracesProps): JSX.Element {
   const { workspace, open, update, linkTo } = navigation;
   const { result, problem, isRunning } = validation;
   const results = library.entries.flatMap((entry) => entry.result ?? []);
@@ -73,7 +75,9 @@ export function TracesView({ library, navigation, validation }: TracesProps): JS
     <>
       {results.length > 1 && <VerdictTable {...{ results, select }} position={workspace.entry ?? -1} />}
       {result !== undefined && <TraceResult key={workspace.entry} {...{ result, controls }} />}
-      {result === undefined && workspace.traces.length === 0 && <NoTrace {...{ library, navigation }} />}
+      {result === undefined && workspace.traces.length === 0 && (
+        <NoTrace {...{ library, navigation, isReport }} />
+      )}
       {(isRunning || problem !== undefined) && (
         <ViewHeader
           headline={isRunning ? 'Validating…' : 'Cannot validate this trace.'}
@@ -87,19 +91,16 @@ export function TracesView({ library, navigation, validation }: TracesProps): JS
 }
 
 /** The example is a trace of Paxos, so it is shown at once only while Paxos is open, unedited. */
-function NoTrace({ library, navigation }: Omit<TracesProps, 'validation'>): JSX.Element {
+function NoTrace({ library, navigation, isReport }: Omit<TracesProps, 'validation'>): JSX.Element {
   const { exampleTrace, exampleResult } = library.bundled;
   const example = useMemo(
     () => newWorkspace(library.bundled.source('MCPaxosTiny'), { traces: [exampleTrace] }),
     [],
   );
   const { source } = navigation.workspace;
-  if (source.root !== example.source.root || changedFiles(source, example.source).length > 0)
+  if (isReport || source.root !== example.source.root || changedFiles(source, example.source).length > 0)
     return (
-      <ViewHeader
-        headline="No trace is open."
-        description={`Open a trace of ${source.root}, or drop it on this page.`}
-      >
+      <ViewHeader headline="No trace is open." description={'Open one, or drop it on this page.'}>
         <button type="button" class="btn" onClick={() => navigation.open('logs', example)}>
           Open an example of Paxos
         </button>

@@ -120,7 +120,7 @@ export class ModelSession {
   replay({ path, states }: Path, start?: StateText): readonly EnabledStep[] {
     const run: Step[] = start ? [{ label: undefined, to: this.idOf(start), occurrence: 0 }] : [];
     for (const [index, segment] of (path.length === 0 && !start ? [''] : path).entries()) {
-      const [name = '', occurrence = '0'] = segment.split(/~(?=\d+$)/);
+      const [name = '', occurrence = '0'] = segment.split(/~(?=-?\d+$)/);
       const [from, state] = [run.at(-1)?.to, states?.[index]];
       const isWanted = (step: Step): boolean => {
         const label = unquoted(step.label?.key ?? '');

@@ -13,7 +13,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
-import { joinParts, type RunValidation } from '@synod/conformance/internal';
+import { joinParts, type RunValidation, silentLogWarning } from '@synod/conformance/internal';
 import { escapeInvisible, laneRows, listedRuns, orderedPrefixes, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { toBallotState } from '../state/ballot-state.js';
@@ -121,11 +121,16 @@ export async function readTraceFiles(
   const mapping = mappingFile && readMapping(mappingFile.text, mappingFile.name);
   const counts = new Map<string, number>();
   const traces: Trace[] = [];
-  for (const { name, bytes } of files) {
+  const blank = files.filter(({ bytes }) => bytes.every((byte) => byte <= 32));
+  const silent = blank.length < files.length ? blank : [];
+  for (const { name, bytes } of files.filter((file) => !silent.includes(file))) {
     const source = { file: name, chunks: [bytes], part: files.length > 1, rawParameters: isKit };
     traces.push(await (mapping ? readMappedLog(mapping, { ...source, counts }) : readExecution(source)));
   }
-  return traces.length === 1 ? (traces[0] as Trace) : joinParts(traces, isKit);
+  const trace = files.length === 1 ? (traces[0] as Trace) : joinParts(traces, isKit);
+  return silent.length === 0
+    ? trace
+    : { ...trace, warnings: [...trace.warnings, ...silent.map(({ name }) => silentLogWarning(name))] };
 }
 
 /**

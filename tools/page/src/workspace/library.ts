@@ -1,23 +1,33 @@
-import type { BundledContent } from '../bundled-files.js';
+import { filesText } from '@synod/conformance/text';
+import { type BundledContent, paxosKitRoot } from '../bundled-files.js';
 import { isViolation } from '../describe/trace.js';
 import { isSchedule } from '../opened-files.js';
-import type { ModelSource, ReportContent } from '../types.js';
+import type { ReportContent } from '../types.js';
+import { uniqueNames } from '../unique-names.js';
 import { withFiles } from './open-files.js';
-import { type Entry, type Library, newWorkspace, noTraces } from './workspace.js';
+import { type Entry, type Library, newWorkspace, noModel, noTraces } from './workspace.js';
 
 /** Lists what a command has embedded in the page: its traces, and then its models. */
 function entriesOf(content: ReportContent, bundled: BundledContent): readonly Entry[] {
   const { judged = [], models = [], specification } = content;
-  const traces = judged.map((result, index): Entry => {
-    const { against, spec } = result.report;
-    const named = bundled.source(against.replace(/, compiled$/, ''));
-    const source: ModelSource = named.cfg === '' ? { root: spec || 'Unknown', files: {}, cfg: '' } : named;
-    return { source: models[index]?.source ?? source, traces: noTraces, result };
+  const traces = judged.map((result, index) => {
+    const { spec, against } = result.report;
+    const named = bundled.source(
+      spec === 'ObservedPaxos' ? paxosKitRoot : against.replace(/, compiled$/, ''),
+    );
+    return {
+      source: models[index]?.source ?? (named.cfg === '' ? noModel : named),
+      traces: noTraces,
+      result,
+      name: filesText(result.report),
+    };
   });
   const checked = [...models.slice(judged.length), specification].flatMap((model) =>
-    model ? { source: model.source, traces: noTraces, checked: model } : [],
+    model ? { source: model.source, traces: noTraces, checked: model, name: model.source.root } : [],
   );
-  return [...traces, ...checked];
+  const entries = [...traces, ...checked];
+  const names = content.names ?? uniqueNames(entries.map(({ name }) => name));
+  return entries.map((entry, index) => ({ ...entry, name: names[index] ?? entry.name }));
 }
 
 export function libraryOf(content: ReportContent, bundled: BundledContent): Library {
@@ -25,8 +35,12 @@ export function libraryOf(content: ReportContent, bundled: BundledContent): Libr
   const entries = entriesOf(content, bundled);
   try {
     if (files.length > 0 && !isSchedule(files[0]?.text ?? '')) {
-      const { source, traces } = withFiles(newWorkspace(bundled.source('')), files, bundled);
-      return { bundled, entries: [...entries, { source, traces }], firstEntry: entries.length };
+      const { source, traces } = withFiles(newWorkspace(noModel), files, bundled);
+      return {
+        bundled,
+        entries: [...entries, { source, traces, name: source.root }],
+        firstEntry: entries.length,
+      };
     }
   } catch (error) {
     const problem = `${files.map(({ name }) => name).join(', ')}: ${(error as Error).message}`;

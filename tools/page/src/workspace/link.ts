@@ -65,7 +65,8 @@ export function placeOfFiles(workspace: Workspace, library: Library): ReturnType
 export function linkTo(view: string, workspace: Workspace, library: Library): string {
   const { source, path, off, expressions, find, from, at, action, line } = workspace;
   const tokens = fileTokens(workspace, library);
-  const entry = library.entries.length === 0 ? undefined : (workspace.entry ?? -1);
+  const entry =
+    library.entries.length === 0 ? undefined : (library.entries[workspace.entry ?? -1]?.name ?? '');
   const fields = {
     entry,
     find: find === true ? 1 : undefined,
@@ -98,9 +99,11 @@ export function workspaceAt(
 ): Workspace {
   if (view === 'code') return codeWorkspace(route, current, library);
   const [name = '', ...path] = route;
-  const index = toIndex(query.get('entry')) ?? (view === 'counterexample' ? library.firstEntry : undefined);
+  const entry = query.get('entry');
+  const named = entry === null ? undefined : library.entries.findIndex((other) => other.name === entry);
+  if (entry && named === -1) throw new Error(notInPage(entry));
+  const index = named ?? (view === 'counterexample' ? library.firstEntry : undefined);
   if (name === '') {
-    if (query.has('entry') && !((index ?? -1) in library.entries)) throw new Error(notInPage('a report'));
     if (index !== undefined) return entryWorkspace(library, index);
     return view === 'refinement' ? withExample(current, library) : current;
   }
@@ -158,7 +161,7 @@ function filesAt(name: string, query: URLSearchParams, library: Library, index: 
     const files = { ...source.files, ...Object.fromEntries(modules) };
     source = remember({ ...fields, root: source.root, cfg: String(fields.cfg), files }, filesToken);
   }
-  const isKnown = entry === undefined ? hasRootModule(source) || traces.length > 0 : entry in library.entries;
+  const isKnown = entry !== undefined || hasRootModule(source) || traces.length > 0;
   if (!isKnown || source.root !== root) throw new Error(notInPage(root));
   return newWorkspace(source, { entry, traces });
 }

@@ -1,7 +1,7 @@
 import { type BundledContent, headerOf, traceRoot } from '../bundled-files.js';
-import { groupFiles, rootModule } from '../opened-files.js';
+import { groupFiles, importsOf, rootModule } from '../opened-files.js';
 import type { ModelSource, OpenedFile } from '../types.js';
-import { changedFiles, hasRootModule, newWorkspace, noTraces, type Workspace } from './workspace.js';
+import { changedFiles, hasRootModule, newWorkspace, noModel, noTraces, type Workspace } from './workspace.js';
 
 const mentions = (files: readonly OpenedFile[], { name }: Pick<OpenedFile, 'name'>): boolean =>
   files.some(({ text }) => text.split(/\W+/).includes(name.replace(/\.tla$/, '')));
@@ -29,7 +29,11 @@ export function withFiles(
       ? withModules(current.source, modules, cfgs, bundled)
       : withoutModules(current.source, [...cfgs, ...recorded], bundled);
   const isSameModel = source.root === current.source.root || !hasRootModule(current.source);
-  const kept = isSameModel ? current : { traces: noTraces, expressions: [] };
+  const { spec, model } = headerOf(current.traces);
+  const isNamed = ownModules(source, bundled).some(({ name }) =>
+    [`${spec}.tla`, `${model}.tla`].includes(name),
+  );
+  const kept = isSameModel || isNamed ? current : { traces: noTraces, expressions: [] };
   return newWorkspace(source, {
     traces: recorded.length > 0 ? recorded : kept.traces,
     expressions: kept.expressions,
@@ -69,11 +73,15 @@ function withoutModules(
   const { cfg } = rootModule([], cfgs);
   const own = ownModules(current, bundled);
   const isOwn = own.some(({ name }) => name === `${current.root}.tla`);
-  const { spec } = headerOf(files);
+  const { spec, model } = headerOf(files);
   const named = traces.length > 0 ? spec : cfg?.name.replace(/\.cfg$/, '');
   const isOther =
     named !== undefined && hasRootModule(bundled.source(named)) && !mentions(own, { name: named });
-  if (isOwn && !isOther) return { ...current, cfg: cfg?.text ?? current.cfg };
+  const hasOwnCfg = current.root !== traceRoot && current.cfg !== bundled.source(current.root).cfg;
+  const specified = importsOf(current.files[`${current.root}.tla`] ?? '');
+  const fitsCfg =
+    hasOwnCfg && cfg === undefined && (model === current.root || specified.includes(spec ?? 'Paxos'));
+  if (isOwn ? !isOther : fitsCfg) return { ...current, cfg: cfg?.text ?? current.cfg };
   try {
     const source = bundled.sourceForFiles(files);
     // The edits of a bundled specification stay.
@@ -82,6 +90,6 @@ function withoutModules(
   } catch (error) {
     if (traces.length === 0) throw error;
     // The trace waits for its specification, and its view says so.
-    return { root: spec ?? 'Unknown', files: {}, cfg: '' };
+    return noModel;
   }
 }

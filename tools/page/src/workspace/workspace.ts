@@ -36,6 +36,7 @@ export interface Workspace {
 
 /** A model, a trace or a set of files that a command has embedded in the page. */
 export interface Entry extends Pick<Workspace, 'source' | 'traces'> {
+  readonly name: string;
   readonly result?: ValidatedTrace | undefined;
   readonly checked?: SpecificationViewState | undefined;
 }
@@ -51,6 +52,9 @@ export interface Library {
 }
 
 export const noTraces: readonly OpenedFile[] = [];
+
+/** The source of a trace whose specification the page does not have. No module can have its name. */
+export const noModel: ModelSource = { root: 'No model', files: {}, cfg: '' };
 
 export function newWorkspace(source: ModelSource, rest: Partial<Workspace> = {}): Workspace {
   return { source, traces: noTraces, off: [], expressions: [], path: [], ...rest };

@@ -61,7 +61,9 @@ interface CompiledDisjunct extends Pick<Disjunct, 'formula' | 'locals' | 'wrap'>
   readonly describe: (inputs: Inputs) => AbstractStep;
 }
 
-type Instance = CompiledDisjunct & { readonly inputs: Inputs & { readonly values: readonly TlaValue[] } };
+export type Instance = CompiledDisjunct & {
+  readonly inputs: Inputs & { readonly values: readonly TlaValue[] };
+};
 
 /** The number of false action instances that are compared. */
 const maxCandidates = 2000;

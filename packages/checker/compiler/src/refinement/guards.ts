@@ -40,7 +40,7 @@ export function guardsOf(
       for (const item of formula.items) {
         const { span } = item;
         if (isAction(item) || hasConjuncts(item)) visit(item, action);
-        else if (!excluded.has(span) && !isTypeTest(item)) {
+        else if (!excluded.has(span) && isRemovable(item)) {
           excluded.add(span);
           found.push({ action, formula: item });
         }
@@ -72,12 +72,16 @@ function innerGuards(formula: Formula, isConjunct = false): readonly Formula[] {
   if (formula.op === 'or' || formula.op === 'and')
     return formula.items.flatMap((item) => innerGuards(item, formula.op === 'and'));
   if (hasConjuncts(formula) && 'body' in formula) return innerGuards(formula.body);
-  return isConjunct && !isTypeTest(formula) ? [formula] : [];
+  return isConjunct && isRemovable(formula) ? [formula] : [];
 }
 
 function hasConjuncts(formula: Formula): boolean {
   return formula.op === 'exists' || formula.op === 'let' ? hasConjuncts(formula.body) : formula.op === 'and';
 }
+
+/** The translation of PlusCal has many conjuncts that are just TRUE, and a mere parameter stands for its callers' guards. */
+const isRemovable = (guard: Formula): boolean =>
+  guard.span.text !== 'TRUE' && guard.op !== 'local' && !isTypeTest(guard);
 
 /** Whether a guard is like `m.type = "2a"`. Without it, the rest of the action would read fields that do not exist. */
 function isTypeTest(formula: Formula): boolean {

@@ -6,7 +6,7 @@ import { formulaText } from '../explain/one-line.js';
 import { call, type Formula, type Local } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
 import type { Span } from '../parse/syntax.js';
-import { attempt, instanceFinder } from './abstract-step.js';
+import { attempt, type Instance, instanceFinder } from './abstract-step.js';
 import type { Guard } from './guards.js';
 import { within } from './levels.js';
 import { type Inputs, type Queries, type Query, singletonOf, unionOver, type Wrap } from './queries.js';
@@ -59,6 +59,22 @@ function all(outcomes: readonly Partial<Outcome>[]): Outcome {
 const closest = (outcomes: readonly Outcome[]): Outcome | undefined =>
   outcomes.toSorted((a, b) => a.cost - b.cost)[0];
 
+/** The instances that fit a label best. That of a trace's event has no quotes, and may lack arguments. */
+function labelled(instances: readonly Instance[], step: string): readonly Instance[] {
+  const [name, ...given] = wordsOf(step);
+  const labels = instances.map(({ label, inputs }) => label(inputs));
+  const tests = [
+    (label: string) => label.replaceAll('"', '') === step.replaceAll('"', ''),
+    (label: string) => wordsOf(label)[0] === name && given.every((word) => wordsOf(label).includes(word)),
+    (label: string) => wordsOf(label)[0] === name,
+  ];
+  const test = tests.find((fits) => labels.some(fits));
+  return instances.filter((_, index) => test?.(labels[index] as string) ?? true);
+}
+
+/** The name of an action without its instance, and the words of its arguments. */
+const wordsOf = (label: string): readonly string[] => label.replace(/^[\w!]*!/, '').match(/\w+/g) ?? [];
+
 /** Evaluates the conjuncts of a next-state relation, or of an initial predicate. */
 export class StepEvaluator {
   readonly #queries: Queries;
@@ -78,9 +94,7 @@ export class StepEvaluator {
    * @returns undefined if there is none, even without the removed guards
    */
   valuesOf(states: Inputs, removed: readonly Guard[]): StepValues | undefined {
-    const instances = this.#instances(states);
-    const named = instances.filter(({ label, inputs }) => label(inputs) === states.step);
-    const candidates = named.length > 0 ? named : instances;
+    const candidates = labelled(this.#instances(states), states.step ?? '');
     const taken = candidates.find(({ body, inputs }) => attempt(() => body.value(inputs)) === true);
     const budget = { witnesses: 2000 };
     const outcome = closest(
@@ -110,15 +124,25 @@ export class StepEvaluator {
         return this.#witness(formula, scope) ?? this.#condition(formula, scope);
       case 'let':
         return this.#let(formula, { ...scope, wrap: within(formula, scope.wrap) });
-      case 'if': {
-        const { parts, cost } = this.#condition(formula.condition, scope);
-        return all([{ parts }, this.#visit(cost === 0 ? formula.consequent : formula.alternative, scope)]);
-      }
+      case 'if':
+        return this.#branch(
+          [{ condition: formula.condition, value: formula.consequent }],
+          formula.alternative,
+          scope,
+        );
+      case 'case':
+        return this.#branch(formula.arms, formula.other, scope);
       case 'call':
         return this.#call(formula, scope, isTop);
       default:
         return this.#condition(formula, scope);
     }
+  }
+
+  #branch([arm, ...rest]: Formula<'case'>['arms'], other: Formula | undefined, scope: Scope): Outcome {
+    if (arm === undefined) return other === undefined ? all([{ cost: 1 }]) : this.#visit(other, scope);
+    const { parts, cost } = this.#condition(arm.condition, scope);
+    return all([{ parts }, cost === 0 ? this.#visit(arm.value, scope) : this.#branch(rest, other, scope)]);
   }
 
   #condition(formula: Formula, scope: Scope): Outcome {

@@ -170,9 +170,10 @@ async function resultPage(result: Result): Promise<string> {
   const repeats = rows.map(repeatFinder());
   const traces = rows.filter(({ viewed }) => viewed !== undefined);
   const entries = [...traces, ...rows.filter(({ viewed, viewedModel }) => !viewed && viewedModel)];
-  const indexes = new Map(entries.map((row, index) => [row, index]));
+  const names = (await import('@synod/page/internal')).uniqueNames(entries.map(({ test }) => test.name));
+  const links = new Map(entries.map((row, index) => [row, encodeURIComponent(names[index] ?? '')]));
   const lines = rows.map((row, i) => {
-    const [name, entry] = [escapeXml(row.test.name), indexes.get(row)];
+    const [name, entry] = [escapeXml(row.test.name), links.get(row)];
     const target =
       entry === undefined ? `row-${i}` : `${row.viewed ? 'logs' : 'specification'}?entry=${entry}`;
     const link = `<a href="#${target}">${name}</a>`;
@@ -191,6 +192,7 @@ async function resultPage(result: Result): Promise<string> {
     '</section>',
   ];
   const content: ReportContent = {
+    names,
     judged: traces.flatMap(({ viewed }) => viewed ?? []),
     models: entries.map(({ viewedModel }) => viewedModel),
   };
