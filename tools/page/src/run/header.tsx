@@ -59,7 +59,8 @@ export function RunHeader({ scene }: { scene: Scene }): JSX.Element {
   const { source, entry, traces, expressions } = workspace;
   const { title, description } = library.bundled.modelInfo(source);
   const { text, isViolation: isRed } = headlineOf(scene, title);
-  const name = library.entries[entry ?? -1]?.name ?? title;
+  const subject =
+    library.entries[entry ?? -1]?.name ?? (description === undefined ? title : `${title}: ${description}`);
   const stopped = `Inconclusive: the search was stopped after ${thousands(search.states ?? 0)} states, so nothing was decided.`;
   const toggleSearch = (): void =>
     navigation.update(
@@ -77,13 +78,7 @@ export function RunHeader({ scene }: { scene: Scene }): JSX.Element {
     <ViewHeader
       headline={text}
       isViolation={isRed}
-      description={
-        description === undefined
-          ? text.startsWith(`${name},`)
-            ? undefined
-            : name
-          : `${name}: ${description}`
-      }
+      description={text.startsWith(`${subject},`) ? undefined : subject}
     >
       <ModelMenu {...{ library, navigation }} />
       <button type="button" class="btn" onClick={toggleSearch}>
