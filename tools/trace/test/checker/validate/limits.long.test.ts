@@ -57,15 +57,22 @@ describe('--timeout', () => {
   it('stops while exploring hidden steps', slow, async () => {
     // Without the timeout this would take about a minute.
     const trace = write('long.ndjson', [allHidden, impossible]);
-    const { status, stderr } = await validate([
-      trace,
-      '--engine',
-      'model',
-      '--ballots',
-      '3',
-      '--timeout',
-      '3',
-    ]);
+    const run = async (seconds: number): ReturnType<typeof validate> => {
+      const result = await validate([
+        trace,
+        '--engine',
+        'model',
+        '--ballots',
+        '3',
+        '--timeout',
+        `${seconds}`,
+      ]);
+      // On a busy machine, the time may be up before the search has begun.
+      return result.stderr.startsWith('synod: long.ndjson: timed out.') && seconds < 20
+        ? run(2 * seconds)
+        : result;
+    };
+    const { status, stderr } = await run(3);
     expect(stderr).toMatch(
       /^synod: long\.ndjson:2: timed out after .*\d+ (?:states|events?).*\. Increase --timeout\.\n$/,
     );
