@@ -1,7 +1,7 @@
 export type Language = 'tla' | 'typeScript';
 
 /**
- * The tokens to colour, with one named group per CSS class. The code view shows single lines out of context, which a
+ * The tokens to colour, with one named group per CSS class. The action panel shows single lines out of context, which a
  * parser would reject.
  */
 const tokenPatterns: { readonly [language in Language]: RegExp } = {

@@ -52,6 +52,12 @@ describe('a link', () => {
     );
   });
 
+  it('cannot narrow the search to some properties', () => {
+    const { source } = edited('MCPaxosTiny', 'Paxos.tla');
+    const link = linkTo('specification', newWorkspace({ ...source, onlyProperties: [] }), library);
+    expect(follow(link).source).toEqual(source);
+  });
+
   it('holds an edit of any bundled module', () => {
     const modules = Object.keys(start.source.files).filter((file) => file.endsWith('.tla'));
     expect(modules.filter((file) => placeOfFiles(edited('MCPaxosTiny', file), library) !== 'link')).toEqual(

@@ -165,7 +165,8 @@ function useCurrentInView(container: RefObject<HTMLElement | null>, version: str
     if (!list || shown.current === version) return;
     const row = list.querySelector<HTMLElement>('[aria-current]');
     if (row || estimate === 0) shown.current = version;
-    const [y, height] = [row?.offsetTop ?? estimate, row?.offsetHeight ?? rowHeight];
+    const y = row?.offsetTop ?? estimate;
+    const height = row?.offsetHeight ?? rowHeight;
     const visibleHeight = list.clientHeight - (list.firstElementChild?.clientHeight ?? 0) - height;
     if (y < list.scrollTop || y > list.scrollTop + visibleHeight) list.scrollTop = y - visibleHeight / 2;
   });
@@ -253,7 +254,8 @@ interface LanesProps extends Pick<RunProps, 'rows' | 'position' | 'values'> {
 
 function RunLanes(props: LanesProps): JSX.Element {
   const { lanes, renderedItems, first, itemY } = props;
-  const [width, y] = [lanes.length * laneWidth, first * rowHeight];
+  const width = lanes.length * laneWidth;
+  const y = first * rowHeight;
   const height = Math.max(0, itemY(first + renderedItems.length - 1) + rowHeight / 2 - y);
   return (
     <svg

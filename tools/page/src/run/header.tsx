@@ -1,20 +1,12 @@
-import { counted, thousands } from '@synod/tla';
+import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
 import { ErrorMessage, Progress, ViewHeader } from '../components/common.js';
 import { GroupedMenu } from '../components/grouped-menu.js';
 import { VerdictMessage, Warnings } from '../components/verdict.js';
 import { isViolation, verdictText } from '../describe/trace.js';
 import { maxSearchStates } from '../limits.js';
-import type { EnabledStep } from '../types.js';
-import { useTask } from '../worker/use-task.js';
-import {
-  changedFiles,
-  hasRootModule,
-  newWorkspace,
-  originalOf,
-  type Workspace,
-} from '../workspace/workspace.js';
+import { newWorkspace, type Workspace } from '../workspace/workspace.js';
+import { Consequences } from './consequences.js';
 import { disagreement, firstFailure, levelTitle, runSummary } from './describe.js';
 import { exampleRun } from './examples.js';
 import type { Scene, SceneProps } from './use-scene.js';
@@ -126,7 +118,7 @@ export function RunNotices({ scene }: { scene: Scene }): JSX.Element {
         </p>
       )}
       <Warnings warnings={result?.warnings ?? model?.warnings ?? []} />
-      <Damage scene={scene} />
+      <Consequences scene={scene} />
     </>
   );
 }
@@ -142,70 +134,4 @@ function remarks({ search: { result }, model, switches: { guards, off } }: Scene
     removed.length > 0 ? `Switched off: ${removed.join(', ')}.` : [],
     unsearched.length > 0 ? `Not searched, because no PROPERTY names it: ${unsearched.join(', ')}.` : [],
   ].flat();
-}
-
-/** Offers to show what a weaker specification leads to. */
-function Damage({ scene }: { scene: Scene }): JSX.Element | null {
-  const { library, navigation, workspace, model, run, explanations, consensus, search } = scene;
-  const { source, off, entry } = workspace;
-  const [request, setRequest] = useState<readonly EnabledStep[]>();
-  const agreement = consensus.map((level) => `${model?.levels[level]?.name}!Inv`).join(' /\\ ');
-  const task = useTask(
-    request === run.steps
-      ? (worker) =>
-          worker.call(
-            'continueToViolation',
-            source,
-            off,
-            request.map(({ state }) => state),
-            agreement,
-          )
-      : undefined,
-    [source, off],
-  );
-  const { result } = task;
-  useLayoutEffect(() => {
-    if (typeof result === 'object') run.branch(result.from, result);
-  }, [result]);
-  const original = originalOf(library, source.root, entry).source;
-  const isWeakened = off.length > 0 || (hasRootModule(original) && changedFiles(source, original).length > 0);
-  const canContinue =
-    isWeakened && consensus.length > 0 && disagreement(consensus, explanations.at(-1)) === undefined;
-  const isHarmless = search.result?.verdict === 'passed' || result === 'unreachable';
-  const three: Workspace = newWorkspace(
-    { ...library.bundled.source('MCPaxosThree'), files: source.files },
-    { off, find: true },
-  );
-  const isTiny = source.root === 'MCPaxosTiny' && entry === undefined && source.cfg === original.cfg;
-  const hasLarger = isHarmless && isWeakened && isTiny;
-  if (!canContinue && !hasLarger) return null;
-  return (
-    <div class="toolbar damage">
-      {task.isRunning && <Progress>Searching for two chosen values…</Progress>}
-      {task.problem !== undefined && <ErrorMessage problem={task.problem} />}
-      {result === 'unreachable' && (
-        <p role="status">
-          No continuation of this run, or of a part of it, chooses two values in this model.
-        </p>
-      )}
-      {result === 'limit' && (
-        <p role="status">Inconclusive: the search stopped after {counted(maxSearchStates, 'state')}.</p>
-      )}
-      {canContinue && !isHarmless && result === undefined && (
-        <button
-          type="button"
-          class="btn primary"
-          onClick={() => setRequest(task.isRunning ? undefined : run.steps)}
-        >
-          {task.isRunning ? 'Stop' : 'Continue until two values are chosen'}
-        </button>
-      )}
-      {hasLarger && <p>With two ballots, no quorum reports two different votes.</p>}
-      {hasLarger && (
-        <button type="button" class="btn primary" onClick={() => navigation.open('specification', three)}>
-          Search with three ballots
-        </button>
-      )}
-    </div>
-  );
 }

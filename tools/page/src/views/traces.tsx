@@ -351,7 +351,8 @@ function CurrentState(props: TracePosition): JSX.Element {
   const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
   const explainsStep = isAtDivergence && divergence.rule === undefined;
   const conditions = explainsStep ? falseConjuncts(report) : [];
-  const [action, line] = [divergence?.first.action ?? '', conditions[0]?.line];
+  const action = divergence?.first.action ?? '';
+  const line = conditions[0]?.line;
   const view = paxosViewOf(result);
   const title = position === 0 ? 'Before the first line' : `After ${lineText(rows[position - 1])}`;
   return (

@@ -40,7 +40,8 @@ export class Explainer {
 
   /** @param before undefined for the first state of a run */
   explain(before: StateText | undefined, { label, state, isObserved }: EnabledStep): StepExplanation {
-    const [from, to] = [before && parseState(before), parseState(state)];
+    const from = before && parseState(before);
+    const to = parseState(state);
     const inputs = from === undefined ? { now: to } : { now: from, next: to, step: label };
     const values = this.#refinements.valuesOf(inputs, this.#removed);
     const { sources = [], parts = [], bypassed = [] } = values ?? {};

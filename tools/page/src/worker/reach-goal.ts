@@ -45,7 +45,8 @@ function search(engine: Engine, run: readonly StateText[]): Continuation {
     engine.encode(engine.variables.map((name) => parseValue(start[name] ?? '')));
     for (states.add(); id < states.size; id++) {
       if (id >= maxSearchStates) return 'limit';
-      const [parent, words] = [id, states.words(id).slice()];
+      const parent = id;
+      const words = states.words(id).slice();
       if (engine.invariants.some(({ holds }) => !holds(words, 0))) return { from, ...stepsTo(id) };
       forEachSuccessor(engine, words, (label, excludedBy) => {
         const { size } = states;

@@ -115,13 +115,12 @@ export function workspaceAt(
     const off = guards.split(' ').filter((id) => id !== '' && id !== '-');
     return withExample({ ...files, off, at: toIndex(at), path: steps }, library);
   }
-  const [at, from, line] = ['at', 'from', 'line'].map((field) => toIndex(query.get(field)));
   const isSearch = path[0] === 'find';
   return {
     ...files,
-    at,
-    from,
-    line,
+    at: toIndex(query.get('at')),
+    from: toIndex(query.get('from')),
+    line: toIndex(query.get('line')),
     path: isSearch ? [] : path,
     find: isSearch || query.has('find'),
     off: query.getAll('off'),
@@ -152,11 +151,17 @@ function filesAt(name: string, query: URLSearchParams, library: Library, index: 
   const root = name.replace(hasFilesMark, '');
   const entry = index < 0 ? undefined : index;
   let { source, traces } = originalOf(library, root, entry);
-  const [filesToken, tracesToken] = [query.get('files'), query.get('traces')];
+  const filesToken = query.get('files');
+  const tracesToken = query.get('traces');
   if (name !== root && filesToken === null && tracesToken === null) throw new Error(damaged);
   if (tracesToken !== null) traces = remember(filesOf(unpack(tracesToken), tracesToken), tracesToken);
   if (filesToken !== null) {
-    const { changed, ...fields } = Object(unpack(filesToken)) as Partial<ModelSource> & { changed?: unknown };
+    // A link must not narrow the search, because no file would show that.
+    const {
+      changed,
+      onlyProperties: _,
+      ...fields
+    } = Object(unpack(filesToken)) as Partial<ModelSource> & { changed?: unknown };
     const modules = filesOf(changed, filesToken).map((file) => [file.name, file.text] as const);
     const files = { ...source.files, ...Object.fromEntries(modules) };
     source = remember({ ...fields, root: source.root, cfg: String(fields.cfg), files }, filesToken);
