@@ -37,6 +37,9 @@ importers:
       fastest-levenshtein:
         specifier: 1.0.16
         version: 1.0.16
+      object-inspect:
+        specifier: 1.14.0
+        version: 1.14.0
       picocolors:
         specifier: 1.1.1
         version: 1.1.1
@@ -467,9 +470,19 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../checker/tla
+      '@synod/validate':
+        specifier: workspace:*
+        version: link:../validate
+      object-inspect:
+        specifier: 1.14.0
+        version: 1.14.0
       sucrase:
         specifier: 3.35.1
         version: 3.35.1
+    devDependencies:
+      '@types/object-inspect':
+        specifier: 1.13.0
+        version: 1.13.0
 
   packages/formula-comparison:
     dependencies:
@@ -1229,6 +1242,9 @@ importers:
       fastest-levenshtein:
         specifier: 1.0.16
         version: 1.0.16
+      object-inspect:
+        specifier: 1.14.0
+        version: 1.14.0
       picocolors:
         specifier: 1.1.1
         version: 1.1.1
@@ -2493,6 +2509,9 @@ packages:
   '@types/node@20.19.25':
     resolution: {integrity: sha512-ZsJzA5thDQMSQO788d7IocwwQbI8B5OPzmqNvpf3NY/+MHDAS759Wo0gd2WQeXYt5AAAQjzcrTVC6SKCuYgoCQ==}
 
+  '@types/object-inspect@1.13.0':
+    resolution: {integrity: sha512-lwGTVESDDV+XsQ1pH4UifpJ1f7OtXzQ6QBOX2Afq2bM/T3oOt8hF6exJMjjIjtEWeAN2YAo25J7HxWh97CCz9w==}
+
   '@types/triple-beam@1.3.5':
     resolution: {integrity: sha512-6WaYesThRMCl19iryMYP7/x2OVgCtbIVflDGFpWnb9irXI3UjYE4AzmYuiUKY1AJstGijoY+MgUszMgRxIYTYw==}
 
@@ -3364,6 +3383,10 @@ packages:
   object-assign@4.1.1:
     resolution: {integrity: sha512-rJgTQnkUnH1sFw8yT6VSU3zD3sWmu6sZhIseY8VX+GRu3P6F7Fu+JNDoXfklElbLJSnc3FUQHVe4cU5hj+BcUg==}
     engines: {node: '>=0.10.0'}
+
+  object-inspect@1.14.0:
+    resolution: {integrity: sha512-IVgHNlp/jwQX271+Xzoq9LZNTWXxZK+cEOrGBOBxXNbn7fapnZ+Ts6TVMgNOuAezwG2wdtnMX97tTPK6VEnuOQ==}
+    engines: {node: '>= 0.4'}
 
   obug@2.2.1:
     resolution: {integrity: sha512-XrsrhT5sybtKI6wakr2SPOlGZWWYbUXZ7a0jT8/QOeAPau+1X/bSegNe5YR75oJmEZQbKningirmGOEJCIk61Q==}
@@ -5051,6 +5074,8 @@ snapshots:
     dependencies:
       undici-types: 6.21.0
 
+  '@types/object-inspect@1.13.0': {}
+
   '@types/triple-beam@1.3.5': {}
 
   '@types/unist@3.0.3': {}
@@ -5830,6 +5855,8 @@ snapshots:
   nanoid@3.3.20: {}
 
   object-assign@4.1.1: {}
+
+  object-inspect@1.14.0: {}
 
   obug@2.2.1: {}
 

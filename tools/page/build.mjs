@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { actionTexts, transcriptions } from './action-texts.mjs';
+import { figures } from './dist/learn/figure-runs.js';
 import { Explainer } from './dist/worker/explain.js';
 import { validateTraceFiles } from './dist/worker/validate-trace.js';
 
@@ -21,12 +22,14 @@ const readSpecs = (dir) =>
 
 const shims = join(packageDir, 'src/worker/node-shims.ts');
 
-/** The internal entry points also export code for Node. Only the Paxos kit's is used, so the rest is dropped with its imports. */
+/** The internal entry points also export code for Node. Only the graders' and the Paxos kit's is used, so the rest is dropped with its imports. */
 const dropNodeImports = {
   name: 'drop-node-imports',
   setup: ({ onResolve }) =>
     onResolve({ filter: /^node:/ }, ({ importer }) =>
-      /[/\\]validate[/\\]dist[/\\]paxos[/\\](?!tlc)/.test(importer)
+      /\/validate\/dist\/paxos\/(?!tlc)|\/state-space\/dist\/program\/(?:event-text|object-contents)/.test(
+        importer.replaceAll('\\', '/'),
+      )
         ? { path: shims }
         : { external: true, sideEffects: false },
     ),
@@ -110,6 +113,7 @@ async function bundledFiles() {
     // Validated at build time, so that the initial render does not wait for the worker.
     exampleResult: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
     modelGroups: modelGroups(),
+    figures: await figures(specs),
     storyModels: Object.fromEntries(
       [...studyIndex.algorithms, ...studyIndex.models].flatMap(({ story, model }) =>
         story === undefined ? [] : [[story, model]],

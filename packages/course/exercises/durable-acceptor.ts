@@ -1,8 +1,10 @@
 // This acceptor is correct until it restarts. Make it durable.
 //
-// The effect { type: 'persist', record: … } appends any plain data to the acceptor's disk. The grader crashes the
-// acceptor after each effect in turn, so later effects are lost. It then calls recover with the records on disk, oldest
-// first. recover must return the new state if the reply was sent. Otherwise it may also return the old one.
+// The effect { type: 'persist', record: … } appends any plain data to
+// the acceptor's disk. The grader crashes the acceptor after each effect
+// in turn, so later effects are lost. It then calls recover with the
+// records on disk, oldest first. recover must return the new state if
+// the reply was sent. Otherwise it may also return the old one.
 
 import type { Acceptor, AcceptorState, Message, Message1a, Message2a, Step } from './types.js';
 

@@ -1,8 +1,12 @@
-// Write phase 2 of the leader of one ballot. Its 1a message has already been sent.
+// Write phase 2 of the leader of one ballot. Its 1a message has already
+// been sent.
 //
-// step receives promises in any order, possibly more than once, and possibly for an older ballot. As soon as more than
-// half of the acceptors have promised this ballot, send a 2a message that Phase2a allows: { type: 'send', message: … }.
-// Propose your own value if no vote is reported. Never propose a second value. You may change ProposerState.
+// step receives promises in any order, possibly more than once, and
+// possibly for an older ballot. As soon as more than half of the
+// acceptors have promised this ballot, send a 2a message that Phase2a
+// allows: { type: 'send', message: … }. Propose your own value if no
+// vote is reported. Never propose a second value. You may change
+// ProposerState.
 
 import type { Acceptor, Ballot, Message1b, Step, Value } from './types.js';
 

@@ -1,8 +1,11 @@
-// A cluster calls toEvent for each message that a node sends, and writes the result as one line of a trace. It writes
-// null as "None". Return the step of Paxos that sent the message: Phase1a(b), Phase1b(a), Phase2a(b, v) or Phase2b(a).
+// A cluster calls toEvent for each message that a node sends, and writes
+// the result as one line of a trace. It writes null as "None". Return
+// the step of Paxos that sent the message: Phase1a(b), Phase1b(a),
+// Phase2a(b, v) or Phase2b(a).
 //
-// The grader validates your traces. Correct runs must conform, and three runs with a bug must diverge at the faulty
-// step, so record enough to expose it.
+// The grader validates your traces. Correct runs must conform, and three
+// runs with a bug must diverge at the faulty step, so record enough to
+// expose it.
 
 import type { Message } from './types.js';
 

@@ -67,6 +67,12 @@ export function forbidInAnswer(module: string, pattern: RegExp, advice: string):
   }
 }
 
+/** The code between the answer markers, without comments. */
+export const answerCode = (module: string): string =>
+  splitModule(module)
+    .answer.map(({ text }) => text)
+    .join('\n');
+
 /** The line on which the answer defines an operator. */
 export function definitionLine(module: string, name: string): number | undefined {
   return splitModule(module).answer.find(({ text }) => /^(\w+)[^=]*==/.exec(text)?.[1] === name)?.number;

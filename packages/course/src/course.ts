@@ -1,4 +1,5 @@
 import { consensusExercises, failureExercises } from './chapters/consensus.js';
+import { logExercises } from './chapters/log.js';
 import { paxosExercises, proofExercises, systemExercises, transcriptionExercises } from './chapters/paxos.js';
 import { tlaExercises } from './chapters/tla.js';
 import { refinementExercises, votingExercises } from './chapters/voting.js';
@@ -28,6 +29,7 @@ export const chapters: readonly Chapter[] = Object.entries({
   '7-code.md': transcriptionExercises,
   '8-system.md': systemExercises,
   '9-proofs.md': proofExercises,
+  '10-log.md': logExercises,
 }).map(([page, list], chapter) => ({
   page,
   exercises: list.map((exercise, index) => ({ ...exercise, page, number: `${chapter + 1}.${index + 1}` })),

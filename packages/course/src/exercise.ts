@@ -36,13 +36,15 @@ export interface Grade {
   /** The line of the answer file that the message is about. */
   readonly line?: number | undefined;
   readonly counterexample?: Counterexample | undefined;
+  /** The seed of the simulated run that failed. */
+  readonly seed?: number | undefined;
 }
 
 /** What a grader receives: the learner's file, and the course's own copy of the given files. */
 export interface Submission {
   readonly file: string;
   readonly text: string;
-  /** The given files and the learner's file. */
+  /** The given files, the learner's file, and the earlier answers that it uses. */
   readonly files: Files;
 }
 
@@ -61,9 +63,15 @@ export interface Exercise {
   readonly file: string;
   /** Files that the learner reads, but must not change. */
   readonly given: Files;
+  /** The files of earlier exercises that run with this one. */
+  readonly uses?: readonly string[];
+  /** The states that a quiz asks about, each with the ballot in question. */
+  readonly diagrams?: readonly { readonly state: Files; readonly ballot: number }[];
+  /** The release that added it, unless every course directory has it. */
+  readonly since?: string;
   /** From the gentlest to the most specific. */
   readonly hints: readonly string[];
-  /** Absent if grading needs Node; `node/grade.ts` then has the grader. */
+  /** Absent for the proof, which needs Node. `node/grade.ts` has its grader. */
   readonly grader?: Grader;
 }
 

@@ -1,9 +1,11 @@
 import { parseModule } from '@synod/compiler';
 import { EvaluationError, InputError } from '@synod/tla';
 import { withExcerpt } from '@synod/tla/internal';
-import { assertOnlyAnswerChanged } from './answer-regions.js';
+import { errorAdvice, quoteAdvice } from './advice.js';
+import { answerCode, assertOnlyAnswerChanged } from './answer-regions.js';
 import { textOf } from './content.js';
 import { type Exercise, type Files, type Grade, type Grader, Rejection } from './exercise.js';
+import { answerLines } from './graders/text-lines.js';
 
 /** The file that the learner starts from. */
 export const startingText = ({ file }: Exercise): string => textOf(`exercises/${file}`);
@@ -17,10 +19,11 @@ export const isSameText = (a: string, b: string): boolean =>
 /**
  * Grades an exercise. It cannot interrupt an endless evaluation, so call it in a worker.
  *
- * @param files the learner's file, and the learner's copies of the given files, if there are any
+ * @param files the learner's file, the earlier answers that it uses, and any copies of the given files
  */
 export async function gradeWith(grader: Grader, exercise: Exercise, files: Files): Promise<Grade> {
-  const { file, given } = exercise;
+  const { file, given, uses = [] } = exercise;
+  let answer = '';
   try {
     for (const [name, text] of Object.entries(given))
       if (!isSameText(files[name] ?? text, text))
@@ -31,16 +34,38 @@ export async function gradeWith(grader: Grader, exercise: Exercise, files: Files
     const text = normalize(files[file]);
     if (text.trim() === '') throw new Rejection(`${file} is empty. Delete it to start again.`);
     if (file.endsWith('.tla')) assertOnlyAnswerChanged(text, startingText(exercise));
-    return { verdict: 'passed', message: await grader({ file, text, files: { ...given, [file]: text } }) };
+    answer = ownCode(file, text);
+    const used = Object.fromEntries(uses.map((name) => [name, normalize(files[name] ?? '')]));
+    return {
+      verdict: 'passed',
+      message: await grader({ file, text, files: { ...given, ...used, [file]: text } }),
+    };
   } catch (error) {
-    if (error instanceof Rejection) return withWarnings(error.grade, file, files[file] ?? '');
+    const quotes = quoteAdvice(file, answer);
+    if (error instanceof Rejection)
+      return withWarnings(advised(quotes, error.grade), file, files[file] ?? '');
     if (error instanceof InputError || error instanceof EvaluationError)
-      return { verdict: 'failed', ...describeError(error, file) };
+      return advised<Grade>(quotes, { verdict: 'failed', ...describeError(error, file, answer) });
     if (error instanceof RangeError)
       return { verdict: 'failed', message: `${error.message}. Does a definition recurse forever?` };
     throw error;
   }
 }
+
+/** The part of an answer that is written in TLA+ or names its values. */
+function ownCode(file: string, text: string): string {
+  if (file.endsWith('.tla')) return answerCode(text);
+  return file.endsWith('.txt')
+    ? answerLines(text)
+        .map((line) => line.text)
+        .join('\n')
+    : '';
+}
+
+const advised = <Result extends Pick<Grade, 'message'>>(
+  advice: string | undefined,
+  result: Result,
+): Result => (advice === undefined ? result : { ...result, message: `${advice}\n${result.message}` });
 
 /** Adds the parser's warnings, because a misaligned bullet fails an answer that looks right. */
 async function withWarnings(grade: Grade, file: string, text: string): Promise<Grade> {
@@ -52,10 +77,11 @@ async function withWarnings(grade: Grade, file: string, text: string): Promise<G
 export function describeError(
   error: InputError | EvaluationError,
   file: string,
+  answer: string = '',
 ): Pick<Grade, 'message' | 'line'> {
   const kind = error instanceof InputError ? 'The module is not valid' : 'The module cannot be evaluated';
-  return {
+  return advised(error.place.file === file ? errorAdvice(error, answer) : undefined, {
     message: withExcerpt(`${kind}: ${error.message}`, error.place.file === file ? error.place : {}),
     line: error.place.file === file ? error.place.line : undefined,
-  };
+  });
 }

@@ -1,4 +1,4 @@
-import { type Exercise, startingText } from '../src/internal.js';
+import { type Exercise, exercises, startingText } from '../src/internal.js';
 
 /** Returns the learner's file, given the starting file. */
 export type Answer = (start: string) => string;
@@ -136,6 +136,41 @@ const [tooMany, tooFew] = [
   /does not allow a step that the task requires/,
 ];
 
+const learner = code(`const votes = [...state.votes, message];
+  const voters = new Set(votes.filter((m) => m.bal === message.bal).map((m) => m.acc));
+  if (state.chosen === null) return { ...state, votes, chosen: 2 * voters.size > state.acceptors.length ? message.val : null };`);
+const nextBallot = code(`const bal = index + count * records.length;
+  return [{ type: 'persist', record: bal }, { type: 'send', message: { type: '1a', bal } }];`);
+const takeOver = code(`const votes = promises.flatMap((m) => m.votes).toSorted((x, y) => y.bal - x.bal);
+  const length = Math.max(-1, ...votes.map((vote) => vote.slot)) + 1;
+  return Array.from({ length }, (_, slot) => ({ slot, command: votes.find((vote) => vote.slot === slot)?.command ?? { type: 'noop' } }));`);
+const replica = code(`let { value, next, executedIds } = state;
+  const waiting = [...state.waiting, entry];
+  for (let ready; (ready = waiting.find(({ slot }) => slot === next)); next++) {
+    const { type, id, amount } = ready.command;
+    if (type === 'noop' || executedIds.includes(id)) continue;
+    executedIds = [...executedIds, id];
+    value = type === 'add' ? value + amount : 0;
+  }
+  return { value, next, waiting, executedIds };`);
+const leader = code(`let { promises, waiting, next } = state;
+  let entries = [];
+  if (message.type === 'request') waiting = [...waiting, message.command];
+  else if (!promises.some((m) => m.acc === message.acc)) promises = [...promises, message];
+  if (next === null && 2 * promises.length > state.acceptors.length) {
+    entries = takeOver(promises);
+    next = entries.length;
+  }
+  if (next !== null) {
+    entries = [...entries, ...waiting.map((command) => ({ slot: next++, command }))];
+    waiting = [];
+  }
+  return { state: { ...state, promises, waiting, next }, effects: entries.map((entry) => ({ type: 'send', message: { type: '2a', bal: state.ballot, ...entry } })) };`);
+const pastGap = edit(replica, [
+  'ready = waiting.find(({ slot }) => slot === next)',
+  'ready = waiting.shift()',
+]);
+
 export const answers: { readonly [exercise: string]: Answers } = {
   'enabled-steps': {
     start: /A is not answered/,
@@ -175,7 +210,8 @@ export const answers: { readonly [exercise: string]: Answers } = {
       tla(t`Safe == Cardinality({u \in Thread : pc[u] = "holding"}) = IF locked THEN 1 ELSE 0`),
     ],
     wrong: [
-      [tla('Safe == FALSE'), /too strong/],
+      [tla('Safe == FALSE \\* "t1" in a comment'), /^Safe is too strong/],
+      [tla('Safe == pc["t1"] # "holding"'), /^"t1" is a string, but t1 is a model value.*quantify/],
       [tla(`Safe == ${exclusive}`), /too weak.*Release/],
       [tla(t`Safe == locked <=> \E u \in Thread : pc[u] = "holding"`), /too weak.*two threads/],
       [
@@ -217,6 +253,7 @@ export const answers: { readonly [exercise: string]: Answers } = {
     wrong: [
       [lines('Propose(n2, red)'), /not enabled here.\nFalse at Failover.tla:\d+: n \\in leads/],
       [lines('Propose(n1, red); Query(red)'), /only red is answered/],
+      [lines('Propose("n1", "red")'), /^"n1" is a string.*without quotes/],
       [lines('Propse(n1'), /not a step of this model/],
     ],
   },
@@ -323,7 +360,16 @@ export const answers: { readonly [exercise: string]: Answers } = {
         tla(t`votes == [a \in Acceptor |-> IF maxVBal[a] = -1 THEN {} ELSE {<<maxVBal[a], maxVal[a]>>}]`),
         /but it should be/,
       ],
-      [tla(t`votes == [a \in Acceptor |-> {m \in msgs : m.acc = a}]`), /cannot be evaluated.*acc/],
+      [
+        tla(t`votes == [a \in Acceptor |-> {m \in msgs : m.acc = a}]`),
+        /^m\.acc is read before.*test m\.type first/,
+      ],
+      [
+        tla(t`votes == [a \in Acceptor |-> {<<m.bal, m.val>> : m \in msgs
+                                         /\ m.type = "2b" /\ m.acc = a}]`),
+        /^One pair of braces either filters or maps/,
+      ],
+      [tla(t`votes == [a \in Acceptor |-> {m \in msgs : m \in msgs /\ n = a}]`), /^The module is not valid/],
     ],
   },
   phase2a: {
@@ -346,7 +392,10 @@ export const answers: { readonly [exercise: string]: Answers } = {
         ]),
         otherQuorums,
       ],
-      [edit(phase2a, ['m.mbal >= n.mbal', 'TRUE']), tooMany],
+      [
+        edit(phase2a, ['m.mbal >= n.mbal', 'TRUE']),
+        /^Your Phase2a proposes v1.*\n {2}a2 reports v1 in ballot 0\n {2}a1 reports v2 in ballot 1\n/,
+      ],
       [edit(phase2a, ['m.type = "2a" /\\ m.bal = b', 'm.type = "2a" /\\ FALSE']), tooMany],
     ],
   },
@@ -531,6 +580,58 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [recorder('params: { ballot: m.bal }'), /cannot read your trace/],
     ],
   },
+  learner: {
+    start: /A quorum has voted for '' in one ballot, but .* null/,
+    right: [
+      learner,
+      () => `export const start = (all) => ({ chosen: null, quorum: (all.length >> 1) + 1, seen: {} });
+export function step(state, { acc, bal, val }) {
+  const seen = { ...state.seen, [bal]: { ...state.seen[bal], [acc]: true } };
+  return Object.keys(seen[bal]).length >= state.quorum ? { ...state, seen, chosen: val } : { ...state, seen };
+}`,
+    ],
+    wrong: [
+      [
+        edit(learner, ['m.bal === message.bal', 'm.val === message.val']),
+        /no ballot has the votes[^]*bal: 9[^]*bal: 10/,
+      ],
+      [edit(learner, ['(m) => m.acc', '(m) => m']), /no ballot has the votes[^]*'a1'[^]*'a1'/],
+      [edit(learner, ['voters.size >', 'voters.size >=']), /no ballot has the votes[^]*4 acceptors/],
+      [
+        edit(learner, ['...state.votes,', '...state.votes.filter((m) => m.bal >= message.bal),']),
+        /A quorum has voted/,
+      ],
+      [edit(learner, ['state.chosen === null', '!state.chosen']), /A quorum has voted/],
+      [edit(learner, ['2 * voters.size >', 'voters.size + 1 >=']), /A quorum has voted[^]*5 acceptors/],
+      [code('return { state, effects: [] };'), /must have a field chosen/],
+    ],
+  },
+  cluster: {
+    start: /must return a list of effects that send one 1a/,
+    right: [
+      nextBallot,
+      // No promise can arrive before the write, so the order does not matter here.
+      code(`const bal = (records.at(-1)?.bal ?? index) + 3 * count;
+  return [{ type: 'send', message: { type: '1a', bal } }, { type: 'persist', record: { bal } }];`),
+    ],
+    wrong: [
+      [
+        edit(nextBallot, ["{ type: 'persist', record: bal }, ", '']),
+        /already proposed in ballot|learns no value/,
+      ],
+      [edit(nextBallot, ['index + count * ', 'index + ']), /starts ballot \d, which it does not own/],
+      [edit(nextBallot, ['index + count', 'count']), /p1 starts ballot 0, which it does not own/],
+      [
+        edit(nextBallot, ['records.length', 'used++'], ['export function', 'let used = 0;\nexport function']),
+        /already proposed in ballot[^]*restarts/,
+      ],
+      [
+        edit(nextBallot, ['records.length', 'Math.min(records.length, 1)']),
+        /already proposed in ballot|learns no value/,
+      ],
+      [edit(nextBallot, ["type: '1a'", "type: '2a', val: 'A'"]), /may send only 1a/],
+    ],
+  },
   'inductive-invariant': {
     start: /not inductive/,
     right: [
@@ -562,9 +663,145 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [tla('Fairness == <>(V!chosen # {})'), /may not use <>/],
     ],
   },
+  'take-over': {
+    start: /ignores slot 0, in which add 1 \(c1\) is chosen/,
+    right: [
+      takeOver,
+      code(`const best = [];
+  for (const { votes } of promises) for (const vote of votes) if (!(best[vote.slot]?.bal > vote.bal)) best[vote.slot] = vote;
+  return [...best.keys()].reverse().map((slot) => ({ command: best[slot] ? best[slot].command : { type: 'noop' }, slot }));`),
+    ],
+    wrong: [
+      [
+        edit(takeOver, ['promises.flatMap((m) => m.votes)', 'promises[0].votes']),
+        /ignores slot 0[^]*a1, a2, a4 vote for add 1/,
+      ],
+      [edit(takeOver, [')) + 1', '))'], ['-1', '0']), /ignores slot 0/],
+      [
+        edit(takeOver, ['y.bal - x.bal', 'x.bal - y.bal']),
+        /amount: 100 \} in slot 0, in which add 1 \(c1\) is chosen/,
+      ],
+      [
+        edit(takeOver, ['y.bal - x.bal', 'String(y.bal).localeCompare(x.bal)']),
+        /is chosen[^]*ballot 9[^]*ballot 10/,
+      ],
+      [
+        edit(takeOver, [" ?? { type: 'noop' } }))", ' })).filter((entry) => entry.command)']),
+        /leaves a gap in slot 0/,
+      ],
+      [
+        edit(takeOver, ['vote.slot === slot', "vote.slot === slot && vote.command.type !== 'noop'"]),
+        /in which noop is chosen/,
+      ],
+      [edit(takeOver, ['Math.max(-1', 'Math.max(0']), /no vote is reported in that slot or a later one/],
+      [code('return promises.flatMap((m) => m.votes);'), /proposes twice in slot 0/],
+    ],
+  },
+  replica: {
+    start: /value is 0, but must be 1/,
+    right: [
+      replica,
+      () => `export const start = () => ({ value: 0, log: {} });
+export function step(state, { slot, command }) {
+  const log = { ...state.log, [slot]: command }, done = new Set();
+  let value = 0;
+  for (let i = 0; i in log; done.add(log[i++].id))
+    if (!done.has(log[i].id)) value = { add: value + log[i].amount, reset: 0, noop: value }[log[i].type];
+  return { value, log };
+}`,
+    ],
+    wrong: [
+      [pastGap, /has not received slot 0[^]*received:\n {2}slot 2: add 10/],
+      [edit(replica, ['[...state.waiting, entry]', '[entry]']), /but must be/],
+      [edit(replica, ['for (let ready; (', 'for (let ready; next < state.next + 2 && (']), /but must be/],
+      [edit(replica, [' || executedIds.includes(id)', '']), /Each id counts once/],
+      [
+        edit(replica, ['executedIds.includes(id)', "(type === 'add' && executedIds.includes(id))"]),
+        /reset \(c1\), add 1 \(c2\), reset \(c1\)/,
+      ],
+      [edit(replica, ['[...executedIds, id]', '[id]']), /Each id counts once/],
+      [edit(replica, ['continue', 'break']), /log begins with noop/],
+    ],
+  },
+  'replicated-counter': {
+    start: /is never executed: it is not in the log/,
+    right: [
+      leader,
+      // This one leaves the first slot after a takeover to a no-op, and takes a request only once.
+      edit(
+        leader,
+        [
+          'next = entries.length',
+          "entries = [...entries, { slot: entries.length, command: { type: 'noop' } }];\nnext = entries.length",
+        ],
+        [
+          '[...waiting, message.command]',
+          '[message.command, ...waiting.filter(({ id }) => id !== message.command.id)]',
+        ],
+      ),
+    ],
+    wrong: [
+      [
+        edit(leader, ['entries = takeOver(promises)', 'entries = []']),
+        /The Paxos kit reports[^]*reporting add 1 \(c1\) in slot 0/,
+      ],
+      [
+        edit(leader, ['next = entries.length', 'next = entries.length;\nentries = []']),
+        /no command is chosen in slot 0/,
+      ],
+      [edit(leader, ['takeOver(promises)', 'takeOver([message])']), /The Paxos kit reports/],
+      [edit(leader, ['next = entries.length', 'next = 0']), /The Paxos kit reports OneValuePerBallot/],
+      [edit(leader, ['next++', 'next']), /The Paxos kit reports OneValuePerBallot/],
+      [edit(leader, ['next++', '++next']), /no command is chosen in slot 0/],
+      [edit(leader, ['some((m) => m.acc === message.acc)', 'includes(message)']), /The Paxos kit reports/],
+      [edit(leader, ['next === null && ', '']), /The Paxos kit reports/],
+      [edit(leader, ['2 * promises.length >', 'promises.length >=']), /never executed/],
+      [
+        edit(leader, [
+          'waiting = [...waiting, message.command]',
+          'waiting = next === null ? [] : [message.command]',
+        ]),
+        /it is not in the log/,
+      ],
+    ],
+  },
 };
 
-/** The files that a learner submits with an answer. */
-export const submit = (exercise: Exercise, answer: Answer): { [file: string]: string } => ({
+/** Faults in an earlier answer, which a later exercise must expose although its own answer is right. */
+export const faultyParts: readonly (readonly [exercise: string, file: string, Answer, RegExp])[] = [
+  ['cluster', 'durable-acceptor.ts', unchanged, /The Paxos kit reports[^]*restarts/],
+  [
+    'cluster',
+    'durable-acceptor.ts',
+    edit(unchanged, recovers, persists('voted')),
+    /The Paxos kit reports[^]*restarts/,
+  ],
+  ['cluster', 'durable-acceptor.ts', edit(durable, [' && bal >= maxBal', '']), /The Paxos kit reports/],
+  ['cluster', 'proposer.ts', edit(proposer, ['.mval ??', '.none ??']), /The Paxos kit reports/],
+  ['cluster', 'proposer.ts', unchanged, /learns no value/],
+  ['cluster', 'proposer.ts', code('throw new Error("oops");'), /^proposer\.ts:26: step threw Error: oops/],
+  [
+    'cluster',
+    'learner.ts',
+    edit(learner, ['2 * voters.size', '4 * voters.size']),
+    /The Paxos kit reports ChosenByQuorum/,
+  ],
+  ['replicated-counter', 'replica.ts', pastGap, /has not received slot/],
+  ['replicated-counter', 'take-over.ts', unchanged, /The Paxos kit reports/],
+  [
+    'replicated-counter',
+    'take-over.ts',
+    edit(takeOver, ['y.bal - x.bal', 'x.bal - y.bal']),
+    /The Paxos kit reports/,
+  ],
+];
+
+/** The files that a learner submits with an answer, after solving the exercises that it uses. */
+export const submit = (exercise: Exercise, answer: Answer, solution = 0): { [file: string]: string } => ({
+  ...Object.fromEntries(
+    exercises
+      .filter(({ file }) => exercise.uses?.includes(file))
+      .map((used) => [used.file, answers[used.name]?.right[solution]?.(startingText(used))]),
+  ),
   [exercise.file]: answer(startingText(exercise)),
 });

@@ -8,17 +8,17 @@ export const equivalentMutants: { readonly [exercise: string]: readonly string[]
   ],
   'find-mutants': [
     // A ballot that has any message has a 1a message.
-    "12: m.type !== '1a' → dropped",
+    "13: m.type !== '1a' → dropped",
     // A promise without a vote has no value, and the lowest mbal.
-    '27: Q1bv in Q1bv.some → Q1b',
-    '27: Q1bv in Q1bv.every → Q1b',
+    '28: Q1bv in Q1bv.some → Q1b',
+    '28: Q1bv in Q1bv.every → Q1b',
     // The cap keeps the sign.
-    '25:36: m.mbal → capped',
+    '26:36: m.mbal → capped',
     // Phase2b sets every variable.
-    '36: ...s → left out',
+    '37: ...s → left out',
   ],
   // A missing field is falsy.
-  proposer: ['18: hasProposed: false → left out'],
+  proposer: ['22: hasProposed: false → left out'],
   // Each only omits parameters, which the recorded message determines.
   'record-trace': [
     '1: a: m.acc → left out',

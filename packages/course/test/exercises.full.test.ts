@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { exercises } from '../src/internal.js';
+import { exercises, findExercise, startingText } from '../src/internal.js';
 import { gradeExercise } from '../src/node/internal.js';
-import { type Answer, answers, submit } from './answers.js';
+import { type Answer, answers, faultyParts, submit } from './answers.js';
 
 describe.each(exercises)('$number $name', { timeout: 300_000 }, (exercise) => {
   const { start, right, wrong } = answers[exercise.name] ?? expect.unreachable();
-  const grade = (answer: Answer) => gradeExercise(exercise, submit(exercise, answer));
+  const grade = (answer: Answer, solution?: number) =>
+    gradeExercise(exercise, submit(exercise, answer, solution));
 
   it('fails the starting file', async () => {
     expect(await grade((text) => text)).toMatchObject({
@@ -16,8 +17,8 @@ describe.each(exercises)('$number $name', { timeout: 300_000 }, (exercise) => {
 
   it('passes each solution', async () => {
     expect(right).not.toEqual([]);
-    for (const answer of right) {
-      const { verdict, message } = await grade(answer);
+    for (const [index, answer] of right.entries()) {
+      const { verdict, message } = await grade(answer, index);
       expect(verdict, message).toBe('passed');
     }
   });
@@ -32,3 +33,18 @@ describe.each(exercises)('$number $name', { timeout: 300_000 }, (exercise) => {
     },
   );
 });
+
+it.each(faultyParts)(
+  '%s exposes a fault in %s (%#)',
+  { timeout: 300_000 },
+  async (name, file, part, message) => {
+    const exercise = findExercise(name) ?? expect.unreachable();
+    const used = exercises.find((other) => other.file === file) ?? expect.unreachable();
+    const files = submit(exercise, answers[name]?.right[0] ?? expect.unreachable());
+    expect(await gradeExercise(exercise, { ...files, [file]: part(startingText(used)) })).toMatchObject({
+      verdict: 'failed',
+      message: expect.stringMatching(message),
+      line: undefined,
+    });
+  },
+);

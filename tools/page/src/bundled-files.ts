@@ -1,4 +1,5 @@
 import { key } from '@synod/tla';
+import type { Figure } from './learn/types.js';
 import { groupFiles, rootModule } from './opened-files.js';
 import type { ActionTexts, DefinitionText } from './run/types.js';
 import type { ModelSource, OpenedFile, ValidatedTrace } from './types.js';
@@ -33,6 +34,7 @@ export interface BundledFiles {
   readonly actions: readonly ActionTexts[];
   /** The TypeScript of the definitions that refinement mappings use, by names such as `Paxos!votes`. */
   readonly mappings: { readonly [definition: string]: string };
+  readonly figures: { readonly [name: string]: Figure };
   readonly exampleTrace: OpenedFile;
   /** The result of validating the example trace. */
   readonly exampleResult: ValidatedTrace;
@@ -83,6 +85,10 @@ export class BundledContent {
   isBundled({ files }: ModelSource, module: string): boolean {
     const text = this.#files.specs[`${module}.tla`];
     return text !== undefined && files[`${module}.tla`] === text;
+  }
+
+  get figures(): BundledFiles['figures'] {
+    return this.#files.figures;
   }
 
   get exampleTrace(): OpenedFile {

@@ -39,7 +39,9 @@ export function handleKey({ key, ctrlKey, metaKey, altKey, target }: KeyboardEve
     element?.closest('input, select, textarea, [contenteditable], dialog[open]')
   )
     return false;
-  const [back, forward] = document.querySelectorAll<HTMLButtonElement>('main .stepper button');
+  const [back, forward] = (element?.closest('figure') ?? document).querySelectorAll<HTMLButtonElement>(
+    'main .stepper button',
+  );
   switch (key) {
     case 'ArrowLeft':
       back?.click();

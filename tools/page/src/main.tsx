@@ -73,6 +73,7 @@ function Page(): JSX.Element {
   const openScenario = (next: Scenario): void => {
     scenarios.startScenario(next);
     navigation.open('cluster');
+    setRoute([]);
   };
   const openSpecification = ({
     source: opened,
@@ -107,11 +108,17 @@ function Page(): JSX.Element {
           {view === 'start' && <StartView result={bundled.exampleResult} />}
           {view === 'report' && <div ref={showOverview} />}
           {view === 'coverage' && <CommandCoverage {...{ openSpecification }} />}
-          {view === 'learn' && <LearnView {...{ route, openSpecification }} />}
+          {view === 'learn' && <LearnView {...{ route, openSpecification }} figures={bundled.figures} />}
           {view === 'stories' && (
             <StoriesView {...{ bundled, route, showCounterexample, openScenario }} navigate={setRoute} />
           )}
-          {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
+          {view === 'cluster' && (
+            <ClusterView
+              {...scenarios}
+              {...{ route, setRoute, showCounterexample }}
+              answers={content.answers}
+            />
+          )}
           {view === 'specification' && <SpecificationView {...{ library, navigation, search, validation }} />}
           {view === 'logs' && (
             <TracesView {...{ library, navigation, validation }} isReport={content.judged !== undefined} />

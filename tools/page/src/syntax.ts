@@ -7,7 +7,7 @@ export type Language = 'tla' | 'typeScript';
 const tokenPatterns: { readonly [language in Language]: RegExp } = {
   tla: /(?<comment>\\\*.*|\(\*[\s\S]*?\*\))|(?<literal>"(?:[^"\\\n]|\\.)*"|\b(?:\d+|TRUE|FALSE)\b)|(?<keyword>\b(?:LET|IN|EXCEPT|UNCHANGED|IF|THEN|ELSE|CHOOSE|CASE|OTHER|ENABLED|SUBSET|UNION|DOMAIN|LAMBDA|MODULE|EXTENDS|CONSTANTS?|VARIABLES?|ASSUME|THEOREM|LEMMA|INSTANCE|WITH|LOCAL|RECURSIVE)\b|\/\\|\\\/|\\[A-Za-z]+|={2,})/g,
   typeScript:
-    /(?<comment>\/\/.*|\/\*.*?\*\/)|(?<literal>'[^']*'|\b(?:\d+|true|false|undefined)\b)|(?<keyword>\b(?:export|function|const|let|if|else|for|of|return|continue|yield|new)\b)/g,
+    /(?<comment>\/\/.*|\/\*.*?\*\/)|(?<literal>'[^'\n]*'|\b(?:\d+|true|false|undefined)\b)|(?<keyword>\b(?:export|function|const|let|if|else|for|of|return|continue|yield|new)\b)/g,
 };
 
 export interface SyntaxPart {

@@ -227,4 +227,6 @@ export interface ReportContent extends PageContent {
   readonly models?: readonly (SpecificationViewState | undefined)[];
   /** The name of each in the same order, by which links find it even after the report is written again. */
   readonly names?: readonly string[];
+  /** The code of a learner's cluster, by the names of its exercises. */
+  readonly answers?: { readonly [exercise: string]: string };
 }

@@ -15,8 +15,8 @@ import { modelFiles, models } from './models.js';
 
 const root = join(import.meta.dirname, '../../..');
 
-it('is a single file smaller than 3 MB', () => {
-  expect(readFileSync(file).length).toBeLessThan(3_000_000);
+it('is a single file smaller than 3.5 MB', () => {
+  expect(readFileSync(file).length).toBeLessThan(3_500_000);
 });
 
 for (const installed of browsers) {

@@ -1,3 +1,5 @@
+import { withProgram } from '../code/program.js';
+import { sameSuccessors } from '../code/transcription.js';
 import { filesOf } from '../content.js';
 import type { Exercise } from '../exercise.js';
 import { sameSteps } from '../graders/definitions.js';
@@ -25,6 +27,7 @@ export const consensusExercises: readonly Exercise[] = [
       'A guard is an early return, \\E is a for loop, and the primed variables are the state that you yield.',
       'Yield a new object for each value: yield { chosen: [v] }. Do not change s.',
     ],
+    grader: withProgram(sameSuccessors([consensus, ['Next']])),
   },
 ];
 

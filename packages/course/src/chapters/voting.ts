@@ -32,6 +32,12 @@ const diagrams = [
 const byAcceptor = (values: readonly (string | number)[]): string =>
   `(${values.map((value, index) => `a${index + 1} :> ${value}`).join(' @@ ')})`;
 
+const diagramStates = diagrams.map(([votes, maxBal, ballot, advice]) => ({
+  state: { votes: byAcceptor(votes), maxBal: byAcceptor(maxBal) },
+  ballot,
+  advice,
+}));
+
 /** Voting, with one guard of VoteFor turned into a comment. */
 function votingWithout(...guard: readonly string[]): Files {
   const lines = guard.map((line) => `   ${line}\n`).join('');
@@ -53,14 +59,15 @@ export const votingExercises: readonly Exercise[] = [
     title: 'Mark the safe values',
     file: 'safe-values.txt',
     given: {},
+    diagrams: diagramStates,
     hints: [
-      'v is safe at b if each lower ballot has a quorum in which every member shows v or x.',
-      'A dot is a vote that may still be cast, so a quorum with a dot shows nothing. A quorum of two x makes every value safe in that ballot.',
+      'v is safe at b if each lower ballot has a quorum in which every member has voted for v, or can no longer vote.',
+      'An acceptor that may still vote shows nothing. If two acceptors can no longer vote in a ballot, it rules out no value.',
     ],
     grader: quiz(async () => {
       const { evaluator } = await openVoting();
-      return diagrams.map(([votes, maxBal, ballot, advice]) => {
-        const state = { votes: parseValue(byAcceptor(votes)), maxBal: parseValue(byAcceptor(maxBal)) };
+      return diagramStates.map(({ state: { votes, maxBal }, ballot, advice }) => {
+        const state = { votes: parseValue(votes), maxBal: parseValue(maxBal) };
         const isSafe = (value: string): boolean =>
           evaluator.evaluate('SafeAt', state, [ballot, parseValue(value)]) === true;
         return { expected: ['v1', 'v2'].filter(isSafe), advice };

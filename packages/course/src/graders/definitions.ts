@@ -4,7 +4,7 @@ import type { ViolatedResult } from '@synod/explorer';
 import { counted, key, parseActionLabel, type TlaSet, type TlaValue } from '@synod/tla';
 import { definitionLine, forbidInAnswer } from '../answer-regions.js';
 import { type Files, type Grader, type ModelSource, Rejection, type Submission } from '../exercise.js';
-import { assertHolds, check, evaluatorOf, load, wrapperModel } from '../model.js';
+import { assertHolds, check, evaluatorOf, load, type State, wrapperModel } from '../model.js';
 
 /** The module that an answer is compared with. */
 export interface Reference {
@@ -57,8 +57,17 @@ function modelOf(reference: Reference, files: Files, lines: readonly string[], c
 const lastLabel = ({ counterexample }: ViolatedResult): string =>
   counterexample.steps.at(-1)?.action ?? 'Next';
 
-/** Requires that each action allows exactly the reference's steps, by checking refinement in both directions. */
-export function sameSteps(reference: Reference, variables: string, actions: readonly Call[]): Grader {
+/**
+ * Requires that each action allows exactly the reference's steps, by checking refinement in both directions.
+ *
+ * @param explain may say why the task does not allow a step with these arguments in this state
+ */
+export function sameSteps(
+  reference: Reference,
+  variables: string,
+  actions: readonly Call[],
+  explain?: (args: readonly TlaValue[], state: State) => string | undefined,
+): Grader {
   const implications = actions.map(
     ([call, bounds]) => `(${bounds === undefined ? '' : `\\A ${bounds} : `}${call} => OtherModule!${call})`,
   );
@@ -75,7 +84,12 @@ export function sameSteps(reference: Reference, variables: string, actions: read
         'INIT Init\nNEXT Next\nPROPERTY SameSteps',
       );
     await assertHolds(refinement(moduleOf(file), reference.module), file, (violated) => ({
-      message: `Your answer allows a step that the task does not: the last step below, ${lastLabel(violated)}. Either a guard is missing, or the next state is wrong.`,
+      message:
+        explain?.(
+          parseActionLabel(lastLabel(violated)).parameters ?? [],
+          violated.counterexample.steps.at(-2)?.state ?? {},
+        ) ??
+        `Your answer allows a step that the task does not: the last step below, ${lastLabel(violated)}. Either a guard is missing, or the next state is wrong.`,
       line: definitionLine(text, parseActionLabel(lastLabel(violated)).name),
     }));
     return assertHolds(refinement(reference.module, moduleOf(file)), file, (violated, model) => {

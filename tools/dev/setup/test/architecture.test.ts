@@ -42,7 +42,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/schedules':
     'checklist tla spec state-space trace-validation model-testing models monitors validate',
   'packages/main': 'conformance explorer linearizable prover recorder schedules spec validate',
-  'packages/course': 'tla compiler explorer prover conformance',
+  'packages/course': 'tla compiler explorer prover conformance validate',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',
   'packages/cluster/simulator': 'options roles replica',

@@ -1,14 +1,37 @@
 import type { Cluster, NodeId, Phase } from '@synod/roles';
-import type { InFlight, Move, World } from '@synod/simulator';
+import type { Move } from '@synod/simulator';
 import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { messageSelector, messageText, type Simulation } from '../simulation/paxos.js';
+import { messageSelector, messageText, type Packet, type Simulation } from '../simulation/paxos.js';
 import { type BallotState, clusterBallotState } from '../state/ballot-state.js';
 import { BallotDiagram, BallotLegend, colourClass, ValueMark } from './ballot-diagram.js';
 
+/** What the diagram reads of a cluster. Both the simulator's and the course's have it. */
+interface ShownWorld {
+  readonly cluster: Cluster;
+  readonly messages: readonly Packet[];
+  node(name: NodeId): {
+    readonly up: boolean;
+    readonly state: {
+      readonly acceptor?: { readonly maxBal: number } | undefined;
+      readonly proposer?:
+        | {
+            readonly value?: string | undefined;
+            readonly ballot: number;
+            readonly phase: Pick<Phase, 'type'>;
+          }
+        | undefined;
+      readonly learner?: { readonly chosen?: { readonly val: string } | undefined } | undefined;
+    };
+    timer(of: 'proposer'): unknown;
+  };
+}
+
+export type ShownSimulation = Omit<Simulation, 'world'> & { readonly world: ShownWorld };
+
 interface DiagramProps {
   readonly cluster: Cluster;
-  readonly simulation: Simulation;
+  readonly simulation: ShownSimulation;
   readonly applyMove: (move: Move) => void;
   /** Hides the controls, which would distract from a lesson. Messages can still be delivered. */
   readonly isLesson?: boolean;
@@ -16,7 +39,7 @@ interface DiagramProps {
 
 /** The data that all parts of the diagram share. */
 interface DiagramContext {
-  readonly world: World;
+  readonly world: ShownWorld;
   readonly values: readonly string[];
   /** Partitioned nodes. Messages to and from them cannot be delivered. */
   readonly partitioned: ReadonlySet<NodeId>;
@@ -97,12 +120,12 @@ const nameText = (node: NodeId): string => (node === 'l' ? 'the learner' : node)
 /** The left and the right proposer. */
 type Sides = readonly [NodeId | undefined, NodeId | undefined];
 
-function isBetween({ from, to }: InFlight, side: NodeId | undefined, acceptor: NodeId): boolean {
+function isBetween({ from, to }: Packet, side: NodeId | undefined, acceptor: NodeId): boolean {
   return (from === side && to === acceptor) || (from === acceptor && to === side);
 }
 
 /** The current promises and votes. If a running acceptor has lost a promise, its lower in-memory ballot is shown. */
-function currentBallotState({ world, rows, start }: Simulation): BallotState | undefined {
+function currentBallotState({ world, rows, start }: ShownSimulation): BallotState | undefined {
   const ballotState = clusterBallotState(rows.at(-1)?.state ?? start);
   if (ballotState === undefined) return undefined;
   const promised = new Map(ballotState.promised);
@@ -211,7 +234,7 @@ function AcceptorRow({
 }
 
 /** The two proposers to show: those that the user picked, or else those with the highest ballots. */
-function shownProposers({ proposers }: Cluster, world: World, selected: Sides): Sides {
+function shownProposers({ proposers }: Cluster, world: ShownWorld, selected: Sides): Sides {
   const ballotOf = (node: NodeId): number => world.node(node).state.proposer?.ballot ?? -1;
   const latest = new Set(
     proposers.toSorted((proposer, other) => ballotOf(other) - ballotOf(proposer)).slice(0, 2),
@@ -220,7 +243,7 @@ function shownProposers({ proposers }: Cluster, world: World, selected: Sides): 
   return [selected[0] ?? shown[0], selected[1] ?? shown[1]];
 }
 
-function phaseText(phase: Phase | undefined, ballot: number): string {
+function phaseText(phase: Pick<Phase, 'type'> | undefined, ballot: number): string {
   switch (phase?.type) {
     case 'preparing':
       return `collecting promises for ballot ${ballot}`;
@@ -304,7 +327,7 @@ function toggled(nodes: ReadonlySet<NodeId>, node: NodeId): ReadonlySet<NodeId> 
 }
 
 interface MessageProps {
-  readonly packet: InFlight;
+  readonly packet: Packet;
   readonly context: DiagramContext;
   readonly pointsLeft: boolean;
 }
@@ -352,4 +375,10 @@ function InFlightMessage({
       </button>
     </span>
   );
+}
+
+/** Puts the proposers on both sides of the acceptors, as in the diagram. */
+export function laneOrder({ proposers: allProposers, acceptors }: Cluster): readonly string[] {
+  const half = Math.ceil(allProposers.length / 2);
+  return [...new Set([...allProposers.slice(0, half), ...acceptors, ...allProposers.slice(half)])];
 }

@@ -38,6 +38,8 @@ interface RunProps {
   readonly folds?: readonly Fold[];
   /** For a lasso-shaped behaviour, the index of the row at which the loop starts. */
   readonly loopStart?: number | undefined;
+  /** The height of each item until it is measured, which it never is in a picture. */
+  readonly itemHeight?: number;
   readonly goTo: (position: number) => void;
 }
 
@@ -75,7 +77,16 @@ export function runWidth(rows: readonly RunRow[]): number {
 
 /** Lists the steps of a run, with one lane per process. Only the rows near the viewport are rendered. */
 export function RunList(props: RunProps): JSX.Element {
-  const { rows, position, values, laneOrder, folds = noFolds, loopStart, goTo } = props;
+  const {
+    rows,
+    position,
+    values,
+    laneOrder,
+    folds = noFolds,
+    loopStart,
+    itemHeight = rowHeight,
+    goTo,
+  } = props;
   const lanes = useMemo(() => laneOrder ?? defaultLanes(rows), [laneOrder, rows]);
   const [top, setTop] = useState(0);
   const [openFolds, setOpenFolds] = useState(noFolds);
@@ -89,7 +100,7 @@ export function RunList(props: RunProps): JSX.Element {
   const first = Math.max(0, Math.min(Math.floor(top / rowHeight) - overscanRows, items.length - count));
   const renderedItems = items.slice(first, first + count);
   const tops = useItemTops(container);
-  const itemY = (index: number): number => (tops[index - first] ?? index * rowHeight) + rowHeight / 2;
+  const itemY = (index: number): number => (tops[index - first] ?? index * itemHeight) + rowHeight / 2;
   const noteCount = useMemo(() => rows.reduce((sum, { notes }) => sum + (notes?.length ?? 0), 0), [rows]);
   useCurrentInView(container, `${position} ${noteCount}`, (itemIndexByRow[position - 1] ?? 0) * rowHeight);
   const toggle = (fold: Fold): void =>
@@ -147,8 +158,9 @@ function useItemTops(container: RefObject<HTMLElement | null>): readonly number[
   };
   useLayoutEffect(measure);
   useLayoutEffect(() => {
-    addEventListener('resize', measure);
-    return () => removeEventListener('resize', measure);
+    const observer = new ResizeObserver(measure);
+    if (container.current !== null) observer.observe(container.current);
+    return () => observer.disconnect();
   }, []);
   return tops;
 }

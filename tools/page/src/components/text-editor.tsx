@@ -4,7 +4,7 @@ import { EditorState } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { splitSyntax } from '../syntax.js';
+import { type Language, splitSyntax } from '../syntax.js';
 import type { Problem } from '../types.js';
 import { bulletIndentation } from './bullet-indentation.js';
 
@@ -34,9 +34,11 @@ function newlineBelowBullet(editor: EditorView): boolean {
   return true;
 }
 
-function syntaxMarks({ doc }: EditorState): DecorationSet {
+const languages: { readonly [extension: string]: Language } = { tla: 'tla', cfg: 'tla', ts: 'typeScript' };
+
+function syntaxMarks({ doc }: EditorState, language: Language): DecorationSet {
   let end = 0;
-  const marks = splitSyntax(doc.toString(), 'tla').flatMap(({ text, kind }) => {
+  const marks = splitSyntax(doc.toString(), language).flatMap(({ text, kind }) => {
     end += text.length;
     return kind === undefined ? [] : Decoration.mark({ class: kind }).range(end - text.length, end);
   });
@@ -64,10 +66,11 @@ export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.
       clearTimeout(timer);
       timer = setTimeout(flush, debounceMs);
     });
+    const language = languages[file.split('.').at(-1) ?? ''];
     const extensions = [
       lineNumbers(),
       EditorView.lineWrapping,
-      /\.(?:tla|cfg)$/.test(file) ? EditorView.decorations.compute(['doc'], syntaxMarks) : [],
+      language ? EditorView.decorations.compute(['doc'], (state) => syntaxMarks(state, language)) : [],
       history(),
       keymap.of([{ key: 'Enter', run: newlineBelowBullet }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': file, tabindex: '0' }),

@@ -1,7 +1,9 @@
 import { Marked } from 'marked';
-import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { type JSX, render } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { BundledFiles } from '../bundled-files.js';
 import { type Language, splitSyntax } from '../syntax.js';
+import { LiveFigure } from './figure.js';
 
 /** The views that show the bundled specifications that chapters link to. */
 const specifications: { readonly [file: string]: string } = {
@@ -40,6 +42,10 @@ const markdown = new Marked({
         .split('\n')
         .map((line) => codeLine(line, lang))
         .join('')}</code></pre>`,
+    paragraph({ tokens: [first] }) {
+      const name = first?.type === 'image' && /([\w-]+)\.svg$/.exec(String(first.href))?.[1];
+      return name ? `<figure data-name="${name}"></figure>` : false;
+    },
     link({ href, text, tokens }) {
       const [route, label] = [routeOf(href, text), this.parser.parseInline(tokens)];
       return route === undefined ? label : `<a href="${route}">${label}</a>`;
@@ -47,8 +53,23 @@ const markdown = new Marked({
   },
 });
 
-/** A page of docs/learn. Its HTML is trusted, because it comes only from the course's own text. */
-export function ChapterText({ text }: { text: string }): JSX.Element {
+/** A page of docs/learn, with a live figure in place of each picture. Its HTML is trusted, because it comes only from the course's own text. */
+export function ChapterText({
+  text,
+  figures,
+}: {
+  text: string;
+  figures: BundledFiles['figures'];
+}): JSX.Element {
   const html = useMemo(() => markdown.parse(text, { async: false }), [text]);
-  return <article class="chapter" dangerouslySetInnerHTML={{ __html: html }} />;
+  const article = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const places = [...(article.current?.querySelectorAll('figure') ?? [])];
+    for (const place of places) {
+      const figure = figures[place.dataset['name'] ?? ''];
+      if (figure !== undefined) render(<LiveFigure figure={figure} />, place);
+    }
+    return () => places.forEach((place) => void render(null, place));
+  }, [html]);
+  return <article ref={article} class="chapter" dangerouslySetInnerHTML={{ __html: html }} />;
 }

@@ -1,10 +1,11 @@
 import type { Grade } from '@synod/course/internal';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { TextEditor } from '../components/text-editor.js';
 import type { SpecificationViewState } from '../types.js';
-import { problemOf, WorkerClient } from '../worker/client.js';
-import { loadWork, saveWork } from './progress.js';
+import { useLatest } from '../worker/use-latest.js';
+import { DiagramQuiz } from './diagram-quiz.js';
+import { loadWork, saveWork, storedAnswers } from './progress.js';
 import type { CourseExercise } from './types.js';
 
 interface PanelProps {
@@ -19,37 +20,29 @@ export const exerciseRoute = ({ page, name }: CourseExercise): string => `#learn
 
 /** Grades an answer whenever it changes. A newer answer stops the grading of an older one. */
 function useGrade(
-  exercise: CourseExercise,
+  { name }: CourseExercise,
   text: string | undefined,
   onGraded: () => void,
-): Grade | undefined {
-  const worker = useMemo(() => new WorkerClient(), []);
-  const [graded, setGraded] = useState<{ readonly text: string; readonly grade: Grade }>();
-  useEffect(() => () => worker.stop(), []);
-  useEffect(() => {
-    if (worker.isBusy) worker.stop();
-    if (text === undefined) return;
-    void worker
-      .call('grade', exercise.name, text)
-      .catch((error: unknown): Grade => ({ verdict: 'inconclusive', message: problemOf(error).message }))
-      .then((grade) => {
-        saveWork(exercise.name, { text, hasPassed: grade.verdict === 'passed' });
-        setGraded({ text, grade });
-        return onGraded();
-      });
-  }, [text]);
-  return graded?.text === text ? graded?.grade : undefined;
+): { readonly grade: Grade | undefined; readonly stop: () => void } {
+  const { input, result, problem, stop } = useLatest(text, async (worker, answer) => {
+    const grade = await worker.call('grade', name, { ...storedAnswers(), [name]: answer });
+    saveWork(name, { text: answer, hasPassed: grade.verdict === 'passed' });
+    onGraded();
+    return grade;
+  });
+  const grade = result ?? (problem && { verdict: 'inconclusive', message: problem.message });
+  return { grade: input === text ? grade : undefined, stop };
 }
 
 /** One exercise: its editor, its grade and its hints. */
 export function ExercisePanel({ exercise, next, onGraded, openSpecification }: PanelProps): JSX.Element {
-  const { name, file, given, start } = exercise;
+  const { name, file, given, start, diagrams } = exercise;
   const [text, setText] = useState(() => loadWork(name)?.text);
   const [resets, setResets] = useState(0);
-  const grade = useGrade(exercise, text, onGraded);
+  const { grade, stop } = useGrade(exercise, text, onGraded);
   const problem = useMemo(
     () => (grade?.line === undefined ? undefined : { file, line: grade.line, message: grade.message }),
-    [grade],
+    [grade?.line, grade?.message],
   );
   const change = (answer: string): void => {
     saveWork(name, { text: answer, hasPassed: false });
@@ -62,10 +55,34 @@ export function ExercisePanel({ exercise, next, onGraded, openSpecification }: P
   };
   return (
     <>
-      <TextEditor key={resets} file={file} text={text ?? start} problem={problem} onChange={change} />
+      {diagrams === undefined ? (
+        <TextEditor key={resets} file={file} text={text ?? start} problem={problem} onChange={change} />
+      ) : (
+        <DiagramQuiz diagrams={diagrams} text={text ?? start} onChange={change} />
+      )}
       <div role="status" class={`grade ${grade?.verdict ?? ''}`}>
-        {grade !== undefined && <GradeText {...{ next, grade, openSpecification }} />}
-        {grade === undefined && (text === undefined ? 'Your answer is graded as you type.' : 'Grading …')}
+        {grade !== undefined && (
+          <GradeText
+            {...{ next, openSpecification }}
+            grade={diagrams ? { ...grade, line: undefined } : grade}
+          />
+        )}
+        {text === undefined && 'Your answer is graded as you go.'}
+        {grade === undefined && text !== undefined && (
+          <>
+            Grading …{' '}
+            <button type="button" class="link" onClick={stop}>
+              Stop
+            </button>
+          </>
+        )}
+        {name === 'cluster' && grade !== undefined && (
+          <p>
+            <a href={`#cluster/own/${grade.seed ?? 1}`}>
+              Watch {grade.seed === undefined ? 'your cluster' : 'this run'}
+            </a>
+          </p>
+        )}
       </div>
       <Hints hints={exercise.hints} />
       {Object.entries(given)

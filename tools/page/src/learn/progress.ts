@@ -19,6 +19,19 @@ export function loadWork(exercise: string): Work | undefined {
   }
 }
 
+/** The text of each answer, by the name of its exercise. */
+export function storedAnswers(): { readonly [exercise: string]: string } {
+  const names = [...unsaved.keys()];
+  try {
+    names.push(...Object.keys(localStorage).map((key) => key.replace(keyOf(''), '')));
+  } catch {
+    // The browser refuses storage, so all work is in `unsaved`.
+  }
+  return Object.fromEntries(
+    names.flatMap((name) => [loadWork(name) ?? []].flat().map(({ text }) => [name, text])),
+  );
+}
+
 export function saveWork(exercise: string, work: Work): void {
   try {
     localStorage.setItem(keyOf(exercise), JSON.stringify(work));

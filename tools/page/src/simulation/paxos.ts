@@ -108,8 +108,10 @@ function ballotOwner({ proposers }: Cluster, ballot: number): NodeId {
   return proposers[ballot % proposers.length] as NodeId;
 }
 
+export type Packet = Pick<InFlight, 'from' | 'to' | 'message'>;
+
 /** The fields by which a move identifies an in-flight message. */
-export function messageSelector({ from, to, message }: InFlight): {
+export function messageSelector({ from, to, message }: Packet): {
   from: NodeId;
   to: NodeId;
   type: string;

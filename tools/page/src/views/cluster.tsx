@@ -1,16 +1,18 @@
-import { type Cluster, clusterOf } from '@synod/roles';
+import type { Files } from '@synod/course/internal';
+import { clusterOf } from '@synod/roles';
 import { logScheduleText, type Move, scheduleText } from '@synod/simulator';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Panel, ViewHeader } from '../components/common.js';
 import { saveFile } from '../components/files.js';
 import { LogClusterDiagram } from '../components/log-cluster.js';
-import { PaxosClusterDiagram } from '../components/paxos-cluster.js';
+import { laneOrder, PaxosClusterDiagram } from '../components/paxos-cluster.js';
 import { RunList } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { type LogScenario, simulateLog } from '../simulation/log.js';
 import { appendMove, type ClusterSetup, simulate } from '../simulation/paxos.js';
 import { clusterBallotState } from '../state/ballot-state.js';
+import { OwnClusterView } from './own-cluster.js';
 
 /** A single-decree Paxos cluster and its schedule of moves (simulator inputs), from the user or a scripted scenario. */
 export interface PaxosScenario extends ClusterSetup {
@@ -40,6 +42,10 @@ const initialLogScenario: Scenario = {
 };
 
 interface ClusterProps {
+  /** `own` and a seed select the cluster of the course. */
+  readonly route: readonly string[];
+  readonly setRoute: (route: readonly string[]) => void;
+  readonly answers: Files | undefined;
   readonly cluster: Scenario;
   readonly setScenario: (scenario: Scenario | ((current: Scenario) => Scenario)) => void;
   /** Starts another simulation. The current one is kept as `previous`. */
@@ -61,8 +67,53 @@ function appliedMoves(scenario: Scenario): number {
   return world.run().schedule.moves.length;
 }
 
-/** Lets the user drive a simulated cluster, which runs the production protocol code. */
 export function ClusterView(props: ClusterProps): JSX.Element {
+  const {
+    route: [name, seed],
+    setRoute,
+    answers,
+  } = props;
+  if (name !== 'own') return <ProductionCluster {...props} />;
+  return (
+    <OwnClusterView
+      key={seed}
+      answers={answers}
+      seed={Number(seed) || 0}
+      setSeed={(next) => setRoute(['own', String(next)])}
+    >
+      <ClusterTabs {...props} current="own" />
+    </OwnClusterView>
+  );
+}
+
+function ClusterTabs({ current, setRoute, startScenario }: ClusterProps & { current: string }): JSX.Element {
+  const tabs = [
+    ['Single-decree Paxos', initialPaxosScenario],
+    ['Replicated log', initialLogScenario],
+    ['Your code', undefined],
+  ] as const;
+  const select = (scenario: Scenario | undefined): void => {
+    setRoute(scenario === undefined ? ['own'] : []);
+    if (scenario !== undefined) startScenario(scenario);
+  };
+  return (
+    <div class="tabs">
+      {tabs.map(([title, scenario]) => (
+        <button
+          key={title}
+          type="button"
+          aria-pressed={current === (scenario?.kind ?? 'own')}
+          onClick={() => select(scenario)}
+        >
+          {title}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** Lets the user drive a simulated cluster, which runs the production protocol code. */
+function ProductionCluster(props: ClusterProps): JSX.Element {
   const { cluster: scenario, setScenario, startScenario, previous, showCounterexample } = props;
   const { moves } = scenario;
   // A schedule does not record the implementation, so it would not reproduce a seeded bug.
@@ -75,22 +126,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
         headline={scenario.kind === 'paxos' ? paxosHeadline(scenario) : logHeadline(scenario)}
         description={<Instructions {...{ skipped, hasSeededBug, showCounterexample }} />}
       >
-        <div class="tabs">
-          <button
-            type="button"
-            aria-pressed={scenario.kind === 'paxos'}
-            onClick={() => startScenario(initialPaxosScenario)}
-          >
-            Single-decree Paxos
-          </button>
-          <button
-            type="button"
-            aria-pressed={scenario.kind === 'log'}
-            onClick={() => startScenario(initialLogScenario)}
-          >
-            Replicated log
-          </button>
-        </div>
+        <ClusterTabs {...props} current={scenario.kind} />
         <button
           type="button"
           class="btn"
@@ -194,12 +230,6 @@ function PaxosCluster({ cluster, protocol, moves, setScenario, applyMove }: Paxo
       </div>
     </div>
   );
-}
-
-/** Puts the proposers on both sides of the acceptors, as in the diagram. */
-function laneOrder({ proposers: allProposers, acceptors }: Cluster): readonly string[] {
-  const half = Math.ceil(allProposers.length / 2);
-  return [...new Set([...allProposers.slice(0, half), ...acceptors, ...allProposers.slice(half)])];
 }
 
 function paxosHeadline(scenario: PaxosScenario): string {

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { BundledFiles } from '../bundled-files.js';
 import { ErrorMessage } from '../components/common.js';
 import { ChapterText } from '../learn/chapter-text.js';
 import { ExercisePanel, exerciseRoute } from '../learn/exercise-panel.js';
@@ -11,6 +12,7 @@ import { problemOf, WorkerClient } from '../worker/client.js';
 interface LearnProps {
   /** The name of a page of docs/learn, and the name of an exercise. */
   readonly route: readonly string[];
+  readonly figures: BundledFiles['figures'];
   readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
 
@@ -37,6 +39,7 @@ export function LearnView(props: LearnProps): JSX.Element {
 function CoursePage({
   course,
   route: [pageName = '', exerciseName],
+  figures,
   openSpecification,
 }: LearnProps & { course: Course }): JSX.Element {
   const page = Object.hasOwn(course.pages, pageName) ? pageName : 'README';
@@ -51,9 +54,9 @@ function CoursePage({
     scrollTo(0, 0);
   }, [page]);
   return (
-    <div class={exercises.every(({ needsNode }) => needsNode) ? 'learn text-only' : 'learn'}>
+    <div class={exercises.length === 0 ? 'learn text-only' : 'learn'}>
       <ChapterLinks {...{ course, page }} />
-      <ChapterText text={course.pages[page] ?? ''} />
+      <ChapterText figures={figures} text={course.pages[page] ?? ''} />
       {exercise !== undefined && (
         <section class="exercise" aria-label="Exercises">
           <ExerciseLinks exercises={exercises} current={exercise} />

@@ -37,8 +37,14 @@ export class WorkerClient {
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   readonly #pending = new Map<number, PendingRequest>();
   readonly #onProgress: ((states: number) => void) | undefined;
+  readonly #advice: string;
 
-  constructor(onProgress?: (states: number) => void) {
+  /** @param advice what to do about a request that takes too long */
+  constructor(
+    onProgress?: (states: number) => void,
+    advice: string = 'Use smaller constants, or run "synod explore" or "synod validate" with --html.',
+  ) {
+    this.#advice = advice;
     this.#onProgress = onProgress;
   }
 
@@ -76,12 +82,12 @@ export class WorkerClient {
   #restartWatchdog(): void {
     clearTimeout(this.#watchdog);
     if (!this.isBusy) return;
-    const message = `Stopped after ${responseTimeoutMinutes} minutes without a result. Use smaller constants, or run "synod explore" or "synod validate" with --html.`;
-    this.#watchdog = setTimeout(() => this.#fail(message), responseTimeoutMinutes * 60_000);
+    const message = `Stopped after ${responseTimeoutMinutes} minutes without a result. ${this.#advice}`;
+    this.#watchdog = setTimeout(() => this.fail(message), responseTimeoutMinutes * 60_000);
   }
 
   /** Terminates the worker, and rejects the pending requests. */
-  #fail(message: string): void {
+  fail(message: string): void {
     for (const { reject } of this.#pending.values()) reject(new WorkerError({ message }));
     this.stop();
   }
@@ -105,7 +111,7 @@ export class WorkerClient {
       if (data.problem === undefined) pending?.resolve(data.result);
       else pending?.reject(new WorkerError(data.problem));
     });
-    worker.addEventListener('error', ({ message }) => this.#fail(`The background worker failed: ${message}`));
+    worker.addEventListener('error', ({ message }) => this.fail(`The background worker failed: ${message}`));
     return worker;
   }
 }

@@ -1,9 +1,14 @@
 import {
+  exercises as allExercises,
+  type ClusterMove,
+  type ClusterRun,
   chapters,
+  type Files,
   findExercise,
   type Grade,
   gradeWith,
   pathsIn,
+  runCluster,
   startingText,
   textOf,
 } from '@synod/course/internal';
@@ -13,7 +18,9 @@ import type { Course } from '../learn/types.js';
 export function describeCourse(): Course {
   return {
     pages: Object.fromEntries(
-      pathsIn('chapters').map((path) => [path.slice('chapters/'.length, -'.md'.length), textOf(path)]),
+      pathsIn('chapters')
+        .filter((path) => path.endsWith('.md'))
+        .map((path) => [path.slice('chapters/'.length, -'.md'.length), textOf(path)]),
     ),
     exercises: chapters.flatMap(({ page, exercises }) =>
       exercises.map((exercise) => {
@@ -29,9 +36,18 @@ export function describeCourse(): Course {
   };
 }
 
+/** @param answers by the names of their exercises */
+const answerFiles = (answers: Files): Files =>
+  Object.fromEntries(
+    allExercises.map((exercise) => [exercise.file, answers[exercise.name] ?? startingText(exercise)]),
+  );
+
+export const runOwnCluster = (answers: Files, run: number | readonly ClusterMove[]): Promise<ClusterRun> =>
+  runCluster(answerFiles(answers), run);
+
 /** Grades an answer to an exercise of the course. */
-export function gradeExercise(name: string, text: string): Promise<Grade> {
+export function gradeExercise(name: string, answers: Files): Promise<Grade> {
   const exercise = findExercise(name);
   if (exercise?.grader === undefined) throw new Error(`the exercise ${name} cannot be graded in a browser`);
-  return gradeWith(exercise.grader, exercise, { [exercise.file]: text });
+  return gradeWith(exercise.grader, exercise, answerFiles(answers));
 }

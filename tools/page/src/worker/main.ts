@@ -1,4 +1,3 @@
-import type { Grade } from '@synod/course/internal';
 import type { Course } from '../learn/types.js';
 import type { Outline, StepExplanation } from '../run/types.js';
 import type {
@@ -14,7 +13,7 @@ import type {
   ValenceLevels,
   ValidatedTrace,
 } from '../types.js';
-import { describeCourse, gradeExercise } from './course.js';
+import { describeCourse, gradeExercise, runOwnCluster } from './course.js';
 import { Explainer } from './explain.js';
 import { evaluateAlong } from './expressions.js';
 import { searchWithout } from './find-counterexample.js';
@@ -42,7 +41,8 @@ export interface WorkerApi {
   evaluateAlong: Resolved<typeof evaluateAlong>;
   continueToViolation: Resolved<typeof continueToViolation>;
   course(): Course;
-  grade(exercise: string, text: string): Grade;
+  grade: Resolved<typeof gradeExercise>;
+  runCluster: Resolved<typeof runOwnCluster>;
   findCounterexample(source: ModelSource, off: readonly string[]): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
   validatePaxosRun: WorkerApi['validate'];
@@ -107,6 +107,7 @@ const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<Worke
   validatePaxosRun,
   course: describeCourse,
   grade: gradeExercise,
+  runCluster: runOwnCluster,
 };
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {

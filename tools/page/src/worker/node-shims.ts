@@ -1,4 +1,4 @@
-// Takes the place of the Node modules that the Paxos kit imports. `build.mjs` substitutes it.
+// Takes the place of the Node modules that the Paxos kit and model-based testing import. `build.mjs` substitutes it.
 import { str } from 'crc-32';
 
 export { Buffer } from 'buffer';
@@ -22,5 +22,14 @@ export {
 };
 export const tmpdir = (): string => 'a temporary directory';
 export const join = (...parts: readonly string[]): string => parts.join('/');
+export const inspect = (value: unknown): string => JSON.stringify(value);
+/** A worker has one realm, so `instanceof` is exact. */
+export const types: { readonly [test: string]: (value: unknown) => boolean } = {
+  isSet: (value) => value instanceof Set,
+  isMap: (value) => value instanceof Map,
+  isDate: (value) => value instanceof Date,
+  isNativeError: (value) => value instanceof Error,
+  isTypedArray: (value) => ArrayBuffer.isView(value),
+};
 const assert: { readonly fail: typeof fail } = { fail };
 export default assert;

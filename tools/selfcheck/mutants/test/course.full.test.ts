@@ -2,7 +2,7 @@ import { assert, expect, it } from 'vitest';
 import { random } from '../../../../packages/checker/tla/fuzz/random.js';
 import { exercises, startingText } from '../../../../packages/course/src/internal.js';
 import { gradeExercise } from '../../../../packages/course/src/node/internal.js';
-import { answers } from '../../../../packages/course/test/answers.js';
+import { answers, submit } from '../../../../packages/course/test/answers.js';
 import { equivalentMutants } from '../../../../packages/course/test/equivalent-mutants.js';
 import { mutantsOfAnswer } from '../../../../packages/course/test/mutate.js';
 import { mutantsOfScript } from './mutate-script.js';
@@ -28,7 +28,10 @@ it.for(exercises)(
     expect(all.map((mutant) => mutant.name)).toEqual(expect.arrayContaining([...equivalent]));
     expect(mutants).not.toEqual([]);
     for (const mutant of mutants) {
-      const { verdict, message } = await gradeExercise(exercise, { [file]: mutant.text });
+      const { verdict, message } = await gradeExercise(
+        exercise,
+        submit(exercise, () => mutant.text),
+      );
       expect
         .soft(verdict, `${mutant.name}\n${message}`)
         .toBe(equivalent.includes(mutant.name) ? 'passed' : 'failed');

@@ -10,6 +10,9 @@ import {
 } from '@synod/course/internal';
 import { decodeText, InputError } from '@synod/tla';
 
+export const usedBy = ({ uses = [] }: NumberedExercise): readonly NumberedExercise[] =>
+  exercises.filter(({ file }) => uses.includes(file));
+
 /** The learner's copy of the course. */
 export class CourseDirectory {
   readonly #dir: string;
@@ -61,6 +64,20 @@ export class CourseDirectory {
       }
     }
     return files;
+  }
+
+  /** Its files, and the earlier answers that it uses. */
+  submission(exercise: NumberedExercise): Files {
+    const used = usedBy(exercise).map((other) => [other.file, this.read(other)[other.file] ?? ''] as const);
+    return { ...this.read(exercise), ...Object.fromEntries(used) };
+  }
+
+  /** The exercises of the release that last wrote this directory. */
+  written(): readonly NumberedExercise[] {
+    const releases = exercises
+      .filter((exercise) => existsSync(dirname(this.answerPath(exercise))))
+      .map(({ since }) => since);
+    return exercises.filter(({ since }) => since === undefined || releases.includes(since));
   }
 
   /** Reads one of the command's own files, which are in `.synod`. */

@@ -9,14 +9,15 @@ import {
   startingText,
 } from '@synod/course/internal';
 import { pageText } from '@synod/page';
-import type { CourseDirectory } from './directory.js';
+import type { ReportContent } from '@synod/page/internal';
+import { type CourseDirectory, usedBy } from './directory.js';
 import type { GradingRequest } from './worker.js';
 
 export interface Result extends Grade {
   readonly exercise: NumberedExercise;
   /** Whether the learner's file differs from the starting file. */
   readonly isStarted: boolean;
-  /** The path of a web page with the counterexample. */
+  /** The path of a web page with the counterexample, or with the learner's cluster. */
   readonly page?: string | undefined;
 }
 
@@ -27,6 +28,15 @@ const withoutTask = (text: string): string => text.replace(/^\ufeff?(?:\/\/.*\r?
 
 export const digestOf = (files: Files): string =>
   createHash('sha256').update(JSON.stringify(files)).digest('hex');
+
+/** What the web UI can show of a grade: a counterexample, or a run of the learner's cluster. */
+function pageContent(exercise: NumberedExercise, files: Files, grade: Grade): ReportContent | undefined {
+  const { counterexample, message, seed = 1 } = grade;
+  if (exercise.name !== 'cluster')
+    return counterexample && { specification: { ...counterexample, says: message } };
+  const answers = [exercise, ...usedBy(exercise)].map(({ name, file }) => [name, files[file] ?? ''] as const);
+  return { answers: Object.fromEntries(answers), place: `cluster/own/${seed}` };
+}
 
 /** Grades the exercises of a directory, one at a time, and remembers which answers passed. */
 export class Grading {
@@ -44,7 +54,7 @@ export class Grading {
 
   /** Whether the exercise's current files passed earlier. */
   hasPassed(exercise: NumberedExercise): boolean {
-    return this.#passed.has(digestOf(this.#course.read(exercise)));
+    return this.#passed.has(digestOf(this.#course.submission(exercise)));
   }
 
   isStarted(exercise: NumberedExercise, files: Files = this.#course.read(exercise)): boolean {
@@ -68,7 +78,7 @@ export class Grading {
     exercise: NumberedExercise,
     { skipUnstarted = false }: { readonly skipUnstarted?: boolean } = {},
   ): Promise<Result> {
-    const files = this.#course.read(exercise);
+    const files = this.#course.submission(exercise);
     const isStarted = this.isStarted(exercise, files);
     if (!isStarted && skipUnstarted)
       return { exercise, isStarted, verdict: 'failed', message: 'Not started.' };
@@ -78,8 +88,8 @@ export class Grading {
     // An earlier release's grader may have passed this answer.
     else if (grade.verdict === 'failed' && this.#passed.delete(digestOf(files)))
       this.#course.writeOwn('passed', [...this.#passed].join('\n'));
-    const specification = grade.counterexample && { ...grade.counterexample, says: grade.message };
-    const page = specification && this.#course.writeOwn(`${exercise.name}.html`, pageText({ specification }));
+    const content = pageContent(exercise, files, grade);
+    const page = content && this.#course.writeOwn(`${exercise.name}.html`, pageText(content));
     return { ...grade, exercise, isStarted, page };
   }
 

@@ -78,7 +78,11 @@ export async function checkCommand(dir: string, options: LearnOptions): Promise<
   const selected = selectedExercise(options);
   const course = new CourseDirectory(dir);
   course.assertExists();
-  const wanted = selected === undefined ? exercises : [selected];
+  const wanted = selected === undefined ? course.written() : [selected];
+  if (selected === undefined && wanted.length < exercises.length)
+    console.error(
+      `${exercises.length - wanted.length} newer exercises are not in this directory, and are not graded. "synod learn ${dir} --write" adds them.`,
+    );
   const checklist = new Checklist(wanted.map(checkOf));
   const grading = new Grading(course, options.timeout ?? defaultTimeoutSeconds);
   const results: Result[] = [];
@@ -124,6 +128,6 @@ function toJson(
     started: isStarted,
     message,
     line,
-    counterexample: page,
+    counterexample: verdict === 'passed' ? undefined : page,
   };
 }

@@ -45,11 +45,17 @@ export type AcceptorState = {
 
 type StepParameters = { readonly b: number; readonly v: string | undefined };
 
-interface Effect {
+export interface Effect {
   readonly type: unknown;
   readonly message: Message;
   readonly record: unknown;
 }
+
+const isEffect = (effect: Effect | undefined): boolean =>
+  effect?.type === 'persist' || (effect?.type === 'send' && 'type' in Object(effect.message));
+
+export const isEffectList = (value: unknown): value is readonly Effect[] =>
+  Array.isArray(value) && Array.from(value as readonly Effect[]).every(isEffect);
 
 /** @throws Rejection unless `step` returns a state and well-formed effects */
 export function callStep(
@@ -58,17 +64,12 @@ export function callStep(
   message: Message,
 ): { readonly state: unknown; readonly effects: readonly Effect[] } {
   const result = program.call('step', frozen(state), frozen(message));
-  const { state: next, effects } = Object(result) as {
-    state?: unknown;
-    effects?: readonly (Effect | undefined)[];
-  };
-  const isEffect = (effect: Effect | undefined): boolean =>
-    effect?.type === 'persist' || (effect?.type === 'send' && 'type' in Object(effect.message));
-  if (typeof next !== 'object' || next === null || !Array.isArray(effects) || !effects.every(isEffect))
+  const { state: next, effects } = Object(result) as { state?: unknown; effects?: unknown };
+  if (typeof next !== 'object' || next === null || !isEffectList(effects))
     throw new Rejection(
-      `step must return { state, effects }, with effects as in types.ts, but it returned ${show(result)}.`,
+      `step must return { state, effects }, with effects as in the type Step, but it returned ${show(result)}.`,
     );
-  return { state: next, effects: effects as readonly Effect[] };
+  return { state: next, effects };
 }
 
 /** One acceptor, and a network that keeps every message. */

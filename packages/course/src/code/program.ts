@@ -1,15 +1,13 @@
 // Runs a learner's TypeScript file. Node 20 cannot strip types, so Sucrase does, and keeps the line numbers.
-import { format, inspect } from 'node:util';
-import { compileFunction } from 'node:vm';
+import inspect from 'object-inspect';
 import { transform } from 'sucrase';
-import { type Grader, Rejection } from '../exercise.js';
+import { type Files, type Grader, Rejection } from '../exercise.js';
 
 /** The number of lines that a failure shows of what the program printed last. */
 const maxPrintedLines = 10;
 
 /** Formats a JavaScript value on one line. */
-export const show = (value: unknown): string =>
-  inspect(value, { depth: 4, breakLength: Number.POSITIVE_INFINITY, compact: true });
+export const show = (value: unknown, depth: number = 6): string => inspect(value, { depth });
 
 /** Freezes a value and its parts, so that a change to an argument throws on the line that makes it. */
 export function frozen<T>(value: T): T {
@@ -19,30 +17,55 @@ export function frozen<T>(value: T): T {
   return value;
 }
 
-function refuseImport(name: string): never {
-  throw new Error(`an answer can import only types, so it cannot load ${name}`);
-}
-
 /** A learner's module. */
 export class Program {
-  readonly printed: string[] = [];
+  readonly printed: string[];
   readonly #file: string;
+  readonly #files: Files;
+  /** The file that is being graded. */
+  readonly #answer: string;
   readonly #evaluate: (exports: object) => void;
   #exports: { [name: string]: unknown } = {};
 
-  /** @throws Rejection if the file has a syntax error, or throws */
-  constructor(file: string, text: string) {
+  /**
+   * @param files this file, and the earlier answers that its exercise uses
+   * @throws Rejection if the file has a syntax error, or throws
+   */
+  constructor(file: string, files: Files, parent?: Program) {
     this.#file = file;
+    this.#files = files;
+    this.#answer = parent === undefined ? file : parent.#answer;
+    this.printed = parent?.printed ?? [];
     const print = (...args: readonly unknown[]): void => {
-      if (this.printed.push(format(...args)) > maxPrintedLines) this.printed.shift();
+      const text = args.map((arg) => (typeof arg === 'string' ? arg : show(arg))).join(' ');
+      if (this.printed.push(text) > maxPrintedLines) this.printed.shift();
     };
     const console = { log: print, info: print, warn: print, error: print, debug: print, dir: print };
     this.#evaluate = this.guard('Loading the file', () => {
-      const { code } = transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true });
-      const body = compileFunction(code, ['exports', 'require', 'console'], { filename: file });
-      return (exports: object) => void body(exports, refuseImport, console);
+      const { code } = transform(files[file] ?? '', {
+        transforms: ['typescript', 'imports'],
+        disableESTransforms: true,
+      });
+      // Unlike `new Function`, this adds no line before the code.
+      // oxlint-disable-next-line no-eval
+      const body = globalThis.eval(
+        `(function (exports, require, console) {${code}\n})\n//# sourceURL=${file}`,
+      ) as (...args: readonly unknown[]) => void;
+      return (exports: object) => body(exports, (name: string) => this.#import(name), console);
     });
     this.restart();
+  }
+
+  /** Loads another of the files, or a copy of this one with top-level variables of its own. */
+  open(file: string): Program {
+    return new Program(file, this.#files, this);
+  }
+
+  #import(name: string): object {
+    const file = name.replace(/.*\//, '').replace(/(?:\.[jt]s)?$/, '.ts');
+    if (this.#file !== this.#answer || file === this.#file || !Object.hasOwn(this.#files, file))
+      throw new Error(`an answer can import only types, so it cannot load ${name}`);
+    return this.open(file).#exports;
   }
 
   /** Evaluates the module afresh, so that its top-level variables are lost, as in a crash. */
@@ -71,9 +94,12 @@ export class Program {
       const advice = /read.only|not extensible/.test(text)
         ? '\nThe arguments are frozen. Build a new value instead of changing one.'
         : '';
-      throw new Rejection(`${subject} threw ${text}${advice}`, {
-        line: Number.isNaN(line) ? undefined : line,
-      });
+      const known = Number.isNaN(line) ? undefined : line;
+      if (this.#file === this.#answer)
+        throw new Rejection(`${subject} threw ${text}${advice}`, { line: known });
+      throw new Rejection(
+        `${[this.#file, known].filter(Boolean).join(':')}: ${subject} threw ${text}${advice}`,
+      );
     }
   }
 }
@@ -82,8 +108,8 @@ export class Program {
 export type ProgramGrader = (program: Program) => Promise<string>;
 
 export function withProgram(grader: ProgramGrader): Grader {
-  return async ({ file, text }) => {
-    const program = new Program(file, text);
+  return async ({ file, files }) => {
+    const program = new Program(file, files);
     try {
       return await grader(program);
     } catch (error) {

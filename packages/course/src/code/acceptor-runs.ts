@@ -1,8 +1,7 @@
 // Gives the learner's acceptor every short sequence of messages, and crashes a durable one after each effect.
 // The oracle is the starting file of the durable acceptor, which is correct while it stays up.
-import { inspect } from 'node:util';
 import { counted } from '@synod/tla';
-import { textOf } from '../content.js';
+import { filesOf } from '../content.js';
 import { Rejection } from '../exercise.js';
 import {
   type AcceptorState,
@@ -49,7 +48,7 @@ class Run {
 
   /** Equal for runs that have the same state and disk. */
   get key(): string {
-    return inspect([this.#state, this.#disk], { depth: null });
+    return show([this.#state, this.#disk], Number.POSITIVE_INFINITY);
   }
 
   /** Returns the number of effects that the acceptor asked for. */
@@ -114,7 +113,7 @@ const isSame = (a: AcceptorState, b: AcceptorState): boolean =>
 
 /** Searches breadth-first, so that a counterexample is a shortest one. Returns the number of runs with a crash. */
 function searchRuns(program: Program, { isDurable }: { readonly isDurable: boolean }): number {
-  const oracle = new Program('oracle.ts', textOf('exercises/durable-acceptor.ts'));
+  const oracle = new Program('durable-acceptor.ts', filesOf('exercises/durable-acceptor.ts'));
   let crashes = 0;
   for (const setting of settings) {
     const prefixes = new Map<string, readonly Delivery[]>([['', []]]);
