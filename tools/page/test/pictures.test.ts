@@ -40,7 +40,8 @@ function svgOf(figure: Figure): string {
     .replaceAll(/ class(?=[ >])/g, '')
     .replaceAll('><', '>\n<');
   const hasDiagram = markup.includes('ballot-diagram');
-  const width = figure.hasList ? 720 : 500;
+  const longestNote = Math.max(...figure.rows.map(({ notes }) => notes?.[0]?.text.length ?? 0));
+  const width = Math.max(580, 190 + Math.ceil(longestNote * 7.3));
   const height =
     24 + (figure.hasList ? 21 + figure.rows.length * figureRowHeight : 0) + (hasDiagram ? 214 : 0);
   const tokens = source('tokens.css').match(/--[\w-]+: .*;/g) ?? [];

@@ -70,7 +70,11 @@ function nodeRows(steps: readonly EnabledStep[]): readonly RunRow[] {
       value: /red|blue/.exec(label)?.[0],
       reads: action === 'Hear' && source >= 0 ? [source] : [],
       notes: [
-        { text: description.replace(/(?<=\.) .*/, '') || 'Clients propose red and blue.', isError: false },
+        {
+          text:
+            index === 0 ? 'Clients propose red and blue' : description || `Node ${first} stores ${second}`,
+          isError: false,
+        },
       ],
     };
   });
