@@ -4,8 +4,8 @@
 // A proposer calls nextBallot when it gets a client's value, and again
 // after each timeout. Proposer number index, of count, owns the ballots
 // index, index + count, index + 2 * count, and so on. Return effects
-// that send a 1a message for one of them, higher than any that it has
-// used before. The host passes that ballot to start of your proposer.
+// that send a 1a message for one of them, higher than any in which it
+// may have proposed. The host calls your proposer's start() with it.
 //
 // The proposer may have crashed since the last call. It keeps only
 // records: what it has written with { type: 'persist', record: … },

@@ -3,17 +3,17 @@ import { type EvaluationError, InputError } from '@synod/tla';
 import { sourceLineOf } from '@synod/tla/internal';
 
 /** The model values of the course's cfg files. */
-const quotedModelValue = /(["'])([antv]\d|red|blue|north|south|None)\1/;
+const quotedModelValue = /["']([antv]\d|red|blue|north|south|None)\b/;
 
 /** @param answer the learner's own lines, without comments */
 export function quoteAdvice(file: string, answer: string): string | undefined {
-  const [quoted, , name] = quotedModelValue.exec(answer) ?? [];
-  if (quoted === undefined) return undefined;
+  const [, name] = quotedModelValue.exec(answer) ?? [];
+  if (name === undefined) return undefined;
   const remedy =
     file.endsWith('.tla') && name !== 'None'
       ? 'A module has no name for it, so quantify over its set, with \\A or \\E.'
       : 'Write it without quotes.';
-  return `${quoted} is a string, but ${name} is a model value, which equals only itself. ${remedy}`;
+  return `"${name}" is a string, but ${name} is a model value, which equals only itself. ${remedy}`;
 }
 
 export function errorAdvice(error: InputError | EvaluationError, answer: string): string | undefined {
@@ -27,6 +27,6 @@ export function errorAdvice(error: InputError | EvaluationError, answer: string)
   const [field, record] = /^(\w+)\.(?:acc|val|mbal|mval)\b/.exec(rest) ?? [];
   return (
     field &&
-    `${field} is read before the type of the message is known, and not every type has that field. Conjuncts are evaluated in order, so test ${record}.type first.`
+    `Not every message has the field of ${field}: only 1b and 2b have acc, only 1b has mbal and mval, and only 2a and 2b have val. Conjuncts are evaluated in order, so ${record}.type must be tested, for such a type, before this point.`
   );
 }

@@ -4,6 +4,7 @@ import { paxosExercises, proofExercises, systemExercises, transcriptionExercises
 import { tlaExercises } from './chapters/tla.js';
 import { refinementExercises, votingExercises } from './chapters/voting.js';
 import type { Exercise } from './exercise.js';
+import { blamingEarlier } from './graders/earlier-answers.js';
 
 /** An exercise with its place in the course. */
 export interface NumberedExercise extends Exercise {
@@ -32,10 +33,20 @@ export const chapters: readonly Chapter[] = Object.entries({
   '10-log.md': logExercises,
 }).map(([page, list], chapter) => ({
   page,
-  exercises: list.map((exercise, index) => ({ ...exercise, page, number: `${chapter + 1}.${index + 1}` })),
+  exercises: list.map((exercise, index) => ({
+    ...exercise,
+    page,
+    number: `${chapter + 1}.${index + 1}`,
+    ...(exercise.uses &&
+      exercise.grader && { grader: blamingEarlier(exercise.grader, () => usedBy(exercise)) }),
+  })),
 }));
 
 export const exercises: readonly NumberedExercise[] = chapters.flatMap((chapter) => chapter.exercises);
+
+/** The earlier exercises whose answers run with this one. */
+export const usedBy = ({ uses = [] }: Exercise): readonly NumberedExercise[] =>
+  exercises.filter(({ file }) => uses.includes(file));
 
 /** Finds an exercise by its name, its number, or both, as in the name of its directory. */
 export function findExercise(id: string): NumberedExercise | undefined {

@@ -362,7 +362,7 @@ export const answers: { readonly [exercise: string]: Answers } = {
       ],
       [
         tla(t`votes == [a \in Acceptor |-> {m \in msgs : m.acc = a}]`),
-        /^m\.acc is read before.*test m\.type first/,
+        /^Not every message has the field of m\.acc.*m\.type must be tested/,
       ],
       [
         tla(t`votes == [a \in Acceptor |-> {<<m.bal, m.val>> : m \in msgs
@@ -496,7 +496,11 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   proposer: {
     start: /has not proposed/,
-    right: [proposer, proposerWithMap, edit(proposer, ['hasProposed: false', 'seen: new Uint8Array(5)'])],
+    right: [
+      proposer,
+      edit(proposerWithMap, ["[{ type: 'send'", "[{ type: 'persist', record: 'proposed' }, { type: 'send'"]),
+      edit(proposer, ['hasProposed: false', 'seen: new Uint8Array(5)']),
+    ],
     wrong: [
       [edit(proposer, ['some((m) => m.acc === message.acc)', 'includes(message)']), /before a quorum/],
       [
@@ -581,7 +585,7 @@ export const answers: { readonly [exercise: string]: Answers } = {
     ],
   },
   learner: {
-    start: /A quorum has voted for '' in one ballot, but .* null/,
+    start: /A quorum has voted for 'v2' in one ballot, but .* null/,
     right: [
       learner,
       () => `export const start = (all) => ({ chosen: null, quorum: (all.length >> 1) + 1, seen: {} });
@@ -603,6 +607,10 @@ export function step(state, { acc, bal, val }) {
       ],
       [edit(learner, ['state.chosen === null', '!state.chosen']), /A quorum has voted/],
       [edit(learner, ['2 * voters.size >', 'voters.size + 1 >=']), /A quorum has voted[^]*5 acceptors/],
+      [
+        edit(learner, ['state.chosen === null', 'state.chosen === null && message.bal']),
+        /With 1 acceptor[^]*bal: 0/,
+      ],
       [code('return { state, effects: [] };'), /must have a field chosen/],
     ],
   },
@@ -619,8 +627,11 @@ export function step(state, { acc, bal, val }) {
         edit(nextBallot, ["{ type: 'persist', record: bal }, ", '']),
         /already proposed in ballot|learns no value/,
       ],
-      [edit(nextBallot, ['index + count * ', 'index + ']), /starts ballot \d, which it does not own/],
-      [edit(nextBallot, ['index + count', 'count']), /p1 starts ballot 0, which it does not own/],
+      [edit(nextBallot, ['index + count * ', 'index + ']), /starts ballot \d, which p\d does not own/],
+      [
+        edit(nextBallot, ['index + count', 'count']),
+        /nextBallot\(1, 2, \[\]\) starts ballot 0, which p1 does not own/,
+      ],
       [
         edit(nextBallot, ['records.length', 'used++'], ['export function', 'let used = 0;\nexport function']),
         /already proposed in ballot[^]*restarts/,
@@ -679,7 +690,7 @@ export function step(state, { acc, bal, val }) {
       [edit(takeOver, [')) + 1', '))'], ['-1', '0']), /ignores slot 0/],
       [
         edit(takeOver, ['y.bal - x.bal', 'x.bal - y.bal']),
-        /amount: 100 \} in slot 0, in which add 1 \(c1\) is chosen/,
+        /amount: 9 \} in slot 0, in which add 1 \(c1\) is chosen/,
       ],
       [
         edit(takeOver, ['y.bal - x.bal', 'String(y.bal).localeCompare(x.bal)']),
@@ -694,6 +705,18 @@ export function step(state, { acc, bal, val }) {
         /in which noop is chosen/,
       ],
       [edit(takeOver, ['Math.max(-1', 'Math.max(0']), /no vote is reported in that slot or a later one/],
+      [
+        edit(takeOver, ['votes.map((vote) => vote.slot)', 'promises.map((m) => m.votes[0]?.slot ?? -1)']),
+        /leaves a gap in slot 1/,
+      ],
+      [
+        edit(takeOver, [
+          'votes.find((vote) => vote.slot === slot)?.command',
+          `promises.flatMap((m) => m.votes).filter((vote) => vote.slot === slot)
+          .reduce((best, vote) => (!best ? vote : vote.bal > best.bal ? { ...best, command: vote.command } : best), null)?.command`,
+        ]),
+        /is chosen[^]*ballot 2[^]*ballot 9[^]*ballot 10/,
+      ],
       [code('return promises.flatMap((m) => m.votes);'), /proposes twice in slot 0/],
     ],
   },
@@ -724,7 +747,7 @@ export function step(state, { slot, command }) {
     ],
   },
   'replicated-counter': {
-    start: /is never executed: it is not in the log/,
+    start: /has not proposed add/,
     right: [
       leader,
       // This one leaves the first slot after a takeover to a no-op, and takes a request only once.
@@ -747,21 +770,32 @@ export function step(state, { slot, command }) {
       ],
       [
         edit(leader, ['next = entries.length', 'next = entries.length;\nentries = []']),
-        /no command is chosen in slot 0/,
+        /no command is chosen in slot \d/,
       ],
       [edit(leader, ['takeOver(promises)', 'takeOver([message])']), /The Paxos kit reports/],
       [edit(leader, ['next = entries.length', 'next = 0']), /The Paxos kit reports OneValuePerBallot/],
       [edit(leader, ['next++', 'next']), /The Paxos kit reports OneValuePerBallot/],
-      [edit(leader, ['next++', '++next']), /no command is chosen in slot 0/],
+      [edit(leader, ['next++', '++next']), /no command is chosen in slot \d/],
       [edit(leader, ['some((m) => m.acc === message.acc)', 'includes(message)']), /The Paxos kit reports/],
+      [edit(leader, ['if (next !== null)', 'if (next)']), /has not proposed add/],
+      [
+        edit(leader, ['next !== null', "next !== null && message.type === 'request'"]),
+        /has not proposed add/,
+      ],
+      [edit(leader, ['    waiting = [];\n', '']), /in one more slot/],
+      [
+        edit(leader, ['2 * promises.length > state.acceptors.length', 'promises.length >= 2']),
+        /no quorum[^]*a1, a2, a3, a4/,
+      ],
+      [edit(leader, ['promises.length > state', 'promises.length >= state']), /no quorum[^]*a1, a2, a3, a4/],
       [edit(leader, ['next === null && ', '']), /The Paxos kit reports/],
-      [edit(leader, ['2 * promises.length >', 'promises.length >=']), /never executed/],
+      [edit(leader, ['2 * promises.length >', 'promises.length >=']), /has not proposed add/],
       [
         edit(leader, [
           'waiting = [...waiting, message.command]',
           'waiting = next === null ? [] : [message.command]',
         ]),
-        /it is not in the log/,
+        /has not proposed add/,
       ],
     ],
   },
@@ -779,7 +813,12 @@ export const faultyParts: readonly (readonly [exercise: string, file: string, An
   ['cluster', 'durable-acceptor.ts', edit(durable, [' && bal >= maxBal', '']), /The Paxos kit reports/],
   ['cluster', 'proposer.ts', edit(proposer, ['.mval ??', '.none ??']), /The Paxos kit reports/],
   ['cluster', 'proposer.ts', unchanged, /learns no value/],
-  ['cluster', 'proposer.ts', code('throw new Error("oops");'), /^proposer\.ts:26: step threw Error: oops/],
+  [
+    'cluster',
+    'proposer.ts',
+    code('throw new Error("oops");'),
+    /^Start with 8\.2.*\nproposer\.ts:26: step threw Error: oops/,
+  ],
   [
     'cluster',
     'learner.ts',
@@ -787,7 +826,7 @@ export const faultyParts: readonly (readonly [exercise: string, file: string, An
     /The Paxos kit reports ChosenByQuorum/,
   ],
   ['replicated-counter', 'replica.ts', pastGap, /has not received slot/],
-  ['replicated-counter', 'take-over.ts', unchanged, /The Paxos kit reports/],
+  ['replicated-counter', 'take-over.ts', unchanged, /^Start with 10\.1[^]*The Paxos kit reports/],
   [
     'replicated-counter',
     'take-over.ts',

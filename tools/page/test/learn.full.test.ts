@@ -1,17 +1,29 @@
 /// <reference lib="dom" />
 // @module-tag chromium
-import type { Page } from 'puppeteer-core';
-import { expect, it, onTestFinished } from 'vitest';
-import { browsers, expectText, goToLineEnd, launch, open, tabTo } from './browsers.js';
+// @module-tag firefox
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { exercises, findExercise, startingText } from '@synod/course/internal';
+import type { Browser, Page } from 'puppeteer-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { answers } from '../../../packages/course/test/answers.js';
+import { browsers, expectText, goToLineEnd, launch, open, press, tabTo } from './browsers.js';
 
 const [chrome] = browsers;
 
 async function replaceAnswer(page: Page, text: string): Promise<void> {
-  await tabTo(page, (await page.$eval('.exercise .cm-content', (editor) => editor.ariaLabel)) ?? '');
+  await (await page.waitForSelector('.exercise .cm-content'))?.focus();
   await page.keyboard.down('Control');
   await page.keyboard.press('a');
   await page.keyboard.up('Control');
-  await page.keyboard.sendCharacter(text);
+  await page.$eval(
+    '.exercise .cm-content',
+    (editor, pasted) => {
+      const event = new Event('paste', { bubbles: true, cancelable: true });
+      editor.dispatchEvent(Object.assign(event, { clipboardData: { getData: () => pasted } }));
+    },
+    text,
+  );
 }
 
 it.skipIf(chrome.path === undefined)(
@@ -25,6 +37,7 @@ it.skipIf(chrome.path === undefined)(
     await tabTo(page, 'Show hint 1');
     await page.keyboard.press('Enter');
     await expectText(page, 'A vote never changes');
+    await tabTo(page, 'majority.txt');
     await replaceAnswer(page, 'Propose(n1, red)\nCrash(n3)');
     await expectText(page, 'a client can still get an answer');
     await tabTo(page, 'Step through this run');
@@ -45,5 +58,106 @@ it.skipIf(chrome.path === undefined)(
     const marked = await page.waitForSelector('.cm-line:nth-child(14):has(.cm-lintRange-error)');
     expect(await marked?.evaluate((line) => line.textContent)).toBe('        /\\ 1 = 2');
     expect(errors).toEqual([]);
+  },
+);
+
+async function showExercise(page: Page, name: string): Promise<void> {
+  const { page: chapter, title } = findExercise(name) ?? expect.unreachable();
+  await page.evaluate((hash) => location.assign(hash), `#learn/${chapter.replace('.md', '')}/${name}`);
+  await page.waitForFunction(
+    (text) => document.querySelector('.exercise h2')?.textContent === text,
+    { polling: 50 },
+    title,
+  );
+}
+
+const solution = (name: string) =>
+  answers[name]?.right[0]?.(startingText(findExercise(name) ?? expect.unreachable())) ?? '';
+
+describe.each(browsers.filter(({ path }) => path !== undefined))(
+  'in $name',
+  { timeout: 900_000 },
+  (installed) => {
+    let browser: Browser;
+    beforeAll(async () => {
+      browser = await launch(installed);
+    });
+    afterAll(async () => browser.close());
+
+    it('completes every exercise but the proof, and then runs the cluster', async () => {
+      const { page, errors } = await open(browser, '#learn');
+      onTestFinished(() => page.close());
+      expect(exercises.filter(({ grader }) => grader === undefined).map(({ number }) => number)).toEqual([
+        '9.1',
+      ]);
+      for (const { name, diagrams } of exercises.filter(({ grader }) => grader !== undefined)) {
+        await showExercise(page, name);
+        if (diagrams === undefined) await replaceAnswer(page, solution(name));
+        else
+          for (const choice of ['A: none', 'A: v1', 'A: v2', 'B: none', 'C: v1', 'D: v1', 'D: v2', 'E: v2'])
+            await press(page, choice);
+        await expectText(page, 'Passed.');
+      }
+      await showExercise(page, 'cluster');
+      await press(page, 'Watch your cluster');
+      await expectText(page, 'The Paxos kit accepts this run');
+      await press(page, 'Reset');
+      await expectText(page, 'no step yet');
+      await press(page, 'Propose B');
+      for (const [ask, reply] of [
+        ['prepare 1', 'promise 1'],
+        ['propose B in 1', 'vote B in 1'],
+      ])
+        for (const acceptor of ['a1', 'a3']) {
+          await press(page, `deliver "${ask}" from p1 to ${acceptor}`);
+          await press(page, `deliver "${reply}" from ${acceptor} to p1`);
+        }
+      await expectText(page, 'from a3, and learns B');
+
+      await showExercise(page, 'restart');
+      await replaceAnswer(page, startingText(findExercise('restart') ?? expect.unreachable()));
+      await expectText(page, 'Not yet.');
+      await showExercise(page, 'cluster');
+      await press(page, 'Watch this run');
+      await expectText(page, 'Current state');
+      await expectText(page, 'The Paxos kit reports');
+      expect(errors).toEqual([]);
+    });
+
+    it('stops an endless loop, and gives the line of an exception', async () => {
+      const { page, errors } = await open(browser, '#learn');
+      onTestFinished(() => page.close());
+      await showExercise(page, 'consensus-generator');
+      await replaceAnswer(page, 'for (;;);');
+      await press(page, 'Stop');
+      await expectText(page, 'Inconclusive. Stopped.');
+      await replaceAnswer(page, 'export function* Next(k, s) {\n  console.log(s);\n  s.chosen.push(1);\n}');
+      await expectText(page, 'Line 3: Next threw TypeError');
+      await expectText(page, 'The arguments are frozen');
+      await expectText(page, '{ chosen: [] }');
+      expect(errors).toEqual([]);
+    });
+
+    it('steps through a figure, and can show each picture file', async () => {
+      const { page } = await open(browser, '#learn/4-voting');
+      onTestFinished(() => page.close());
+      await expectText(page, 'Last step: a2 promises ballot 3');
+      await (await page.$$('figure [aria-label="Previous step"]'))[1]?.focus();
+      await page.keyboard.press('ArrowLeft');
+      await expectText(page, 'Last step: a1 promises ballot 3');
+      await page.goto('about:blank');
+      const directory = join(import.meta.dirname, '../../../docs/learn/pictures');
+      for (const file of readdirSync(directory)) {
+        const src = `data:image/svg+xml,${encodeURIComponent(readFileSync(join(directory, file), 'utf8'))}`;
+        const decodes = (url: string) =>
+          Object.assign(new Image(), { src: url })
+            .decode()
+            .then(
+              () => true,
+              () => false,
+            );
+        expect(await page.evaluate(decodes, src), file).toBe(true);
+      }
+    });
   },
 );

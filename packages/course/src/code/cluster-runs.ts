@@ -1,12 +1,11 @@
 import { counted } from '@synod/tla';
 import { type Files, Rejection } from '../exercise.js';
-import { Cluster, type ClusterFrame, type ClusterMove, clusterPrograms } from './cluster.js';
+import { Cluster, type ClusterFrame, type ClusterMove } from './cluster.js';
 import { Program, type ProgramGrader } from './program.js';
 import { assertRunsPass, play, runCount, seededRun } from './simulation.js';
 
 export const workingCluster: ProgramGrader = async (program) => {
-  const programs = clusterPrograms(program);
-  await assertRunsPass(() => new Cluster(programs));
+  await assertRunsPass(() => new Cluster(program));
   return `In ${counted(runCount, 'run')} with losses and crashes, your cluster learned a value, and the Paxos kit accepted each trace.`;
 };
 
@@ -20,8 +19,8 @@ export interface ClusterRun {
 /** Plays the grader's run with this seed, or else these moves. */
 export async function runCluster(files: Files, run: number | readonly ClusterMove[]): Promise<ClusterRun> {
   try {
-    const programs = clusterPrograms(new Program('next-ballot.ts', files));
-    const create = (): Cluster => new Cluster(programs);
+    const program = new Program('next-ballot.ts', files);
+    const create = (): Cluster => new Cluster(program);
     const { world, failure } = await (typeof run === 'number'
       ? seededRun(create, run)
       : play(create(), (cluster) => run.forEach((move) => void cluster.apply(move))));

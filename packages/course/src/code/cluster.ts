@@ -3,11 +3,12 @@ import { Rejection } from '../exercise.js';
 import { type AcceptorState, callStep, type Effect, isEffectList } from './acceptor.js';
 import type { Message } from './plain.js';
 import { frozen, type Program, show } from './program.js';
-import { acceptors, RunLog } from './run-log.js';
+import { acceptorNames, RunLog } from './run-log.js';
 import type { Pick, World } from './simulation.js';
 
+const acceptors = acceptorNames(3);
 /** Each is a learner too. */
-export const proposers: readonly string[] = ['p0', 'p1'];
+const proposers: readonly string[] = ['p0', 'p1'];
 
 /** As the moves of the production simulator. `crashAfter` is the number of effects that finish before a crash. */
 export type ClusterMove = { readonly crashAfter?: number | undefined } & (
@@ -57,27 +58,17 @@ const nameOf = ({ from, to, message: { type, bal } }: Packet): Route & { type: s
   bal,
 });
 
-/** The answer files that run on a node, each with top-level variables of its own. */
-export function clusterPrograms(answer: Program): (node: string, file: string) => Program {
-  const programs = new Map<string, Program>();
-  return (node, file) => {
-    const program = programs.get(node + file) ?? answer.open(file);
-    programs.set(node + file, program);
-    return program;
-  };
-}
-
 export class Cluster implements World<ClusterMove> {
-  readonly log: RunLog = new RunLog();
+  readonly log: RunLog = new RunLog(acceptors);
   /** One for each step of the log. */
   readonly frames: ClusterFrame[] = [];
-  readonly #program: ReturnType<typeof clusterPrograms>;
+  readonly #program: Program;
   readonly #disks = new Map([...acceptors, ...proposers].map((node) => [node, [] as unknown[]]));
   readonly #memories = new Map<string, Memory>();
   readonly #network: Packet[] = [];
   readonly #sent: Packet[] = [];
 
-  constructor(program: ReturnType<typeof clusterPrograms>) {
+  constructor(program: Program) {
     this.#program = program;
     for (const node of this.#disks.keys()) this.#start(node);
   }
@@ -131,7 +122,7 @@ export class Cluster implements World<ClusterMove> {
       for (let attempt = 0; typeof this.#memories.get(node)?.learner?.chosen !== 'string'; attempt++) {
         if (attempt === attempts)
           throw new Rejection(
-            `${node} learns no value, although it keeps trying, a quorum is up, and no more messages are lost. Do 8.2, 8.3 and 8.5 pass?`,
+            `${node} learns no value, although it keeps trying, a quorum is up, and no more messages are lost.`,
           );
         this.apply({ move: 'propose', node });
         for (let next = deliverable(); next !== undefined; next = deliverable())
@@ -143,18 +134,16 @@ export class Cluster implements World<ClusterMove> {
   #start(node: string): void {
     const isAcceptor = acceptors.includes(node);
     const files = isAcceptor ? ['durable-acceptor.ts'] : ['next-ballot.ts', 'proposer.ts', 'learner.ts'];
-    for (const file of files) this.#program(node, file).restart();
+    for (const file of files) this.#program.on(node, file).restart();
     const memory: Memory = isAcceptor
       ? {
           acceptor: Object(
-            this.#program(node, 'durable-acceptor.ts').call(
-              'recover',
-              node,
-              structuredClone(this.#disks.get(node)),
-            ),
+            this.#program
+              .on(node, 'durable-acceptor.ts')
+              .call('recover', node, structuredClone(this.#disks.get(node))),
           ),
         }
-      : { learner: Object(this.#program(node, 'learner.ts').call('start', acceptors)) };
+      : { learner: Object(this.#program.on(node, 'learner.ts').call('start', acceptors)) };
     this.#memories.set(node, memory);
     const { maxVBal: ballot = -1, maxVal: value } = memory.acceptor ?? {};
     // A vote may have reached the disk but not the network. The next promise reports it.
@@ -178,32 +167,28 @@ export class Cluster implements World<ClusterMove> {
     const value = index === 0 ? 'A' : 'B';
     this.log.steps.push(memory.proposer ? `${node} times out` : `${node} gets ${value} from a client`);
     this.log.record('Request', { node, value });
-    const effects = this.#program(node, 'next-ballot.ts').call(
-      'nextBallot',
-      index,
-      proposers.length,
-      structuredClone(this.#disks.get(node)),
-    );
+    const effects = this.#program
+      .on(node, 'next-ballot.ts')
+      .call('nextBallot', index, proposers.length, structuredClone(this.#disks.get(node)));
     const sends = isEffectList(effects) ? effects.filter(({ type }) => type === 'send') : [];
     const ballot = sends[0]?.message.bal ?? Number.NaN;
+    const call = `nextBallot(${index}, ${proposers.length}, ${show(this.#disks.get(node))}) starts ballot ${show(ballot)}`;
     if (!isEffectList(effects) || sends.length === 0 || sends.some(({ message }) => message.bal !== ballot))
       throw new Rejection(
         `nextBallot must return a list of effects that send one 1a message, but it returned ${show(effects)}.`,
       );
     if (typeof ballot !== 'number' || ballot < 0 || ballot % proposers.length !== index)
-      throw new Rejection(
-        `${node} starts ballot ${show(ballot)}, which it does not own. Its index is ${index}, of ${proposers.length}.`,
-      );
+      throw new Rejection(`${call}, which ${node} does not own.`);
     const used =
       this.#sent.findLast(({ from, message }) => from === node && message.type === '2a')?.message.bal ?? -1;
     if (ballot <= used)
       throw new Rejection(
-        `${node} starts ballot ${ballot}, although it has already proposed in ballot ${used}. Late promises could let it propose a second value in one ballot.`,
+        `${call}, although ${node} has already proposed in ballot ${used}. Late promises could let it propose a second value in one ballot.`,
       );
     memory.proposer = {
       value,
       ballot,
-      state: this.#program(node, 'proposer.ts').call('start', ballot, value, acceptors),
+      state: this.#program.on(node, 'proposer.ts').call('start', ballot, value, acceptors),
     };
     this.#perform(node, effects, ['1a'], crashAfter);
   }
@@ -226,25 +211,31 @@ export class Cluster implements World<ClusterMove> {
     }
     this.log.steps.push(`${to} receives ${messageText(message)} from ${from}`);
     if (memory.acceptor !== undefined) {
-      const { state, effects } = callStep(this.#program(to, 'durable-acceptor.ts'), memory.acceptor, {
+      const { state, effects } = callStep(this.#program.on(to, 'durable-acceptor.ts'), memory.acceptor, {
         ...message,
       });
       memory.acceptor = state as AcceptorState;
       this.#perform(to, effects, ['1b', '2b'], crashAfter);
     } else if (type === '2b') this.#learn(to, memory, message);
     else if (memory.proposer !== undefined) {
-      const { state, effects } = callStep(this.#program(to, 'proposer.ts'), memory.proposer.state, {
+      const { state, effects } = callStep(this.#program.on(to, 'proposer.ts'), memory.proposer.state, {
         ...message,
       });
       memory.proposer = { ...memory.proposer, state };
-      this.#perform(to, effects, ['2a'], crashAfter);
+      // The disk holds the records of `nextBallot`. Nothing reads those of the proposer.
+      this.#perform(
+        to,
+        effects.filter((effect) => effect.type === 'send'),
+        ['2a'],
+        crashAfter,
+      );
     }
   }
 
   #learn(node: string, memory: Memory, vote: Message): void {
     const before = memory.learner;
     memory.learner = Object(
-      this.#program(node, 'learner.ts').call('step', frozen(before), frozen({ ...vote })),
+      this.#program.on(node, 'learner.ts').call('step', frozen(before), frozen({ ...vote })),
     ) as object;
     const { chosen: value = null } = memory.learner;
     if (value === null || value === before?.chosen) return;

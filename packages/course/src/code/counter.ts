@@ -5,7 +5,7 @@ import { callStep } from './acceptor.js';
 import { canonical, type Message } from './plain.js';
 import { type Program, type ProgramGrader, show } from './program.js';
 import { add, type Command, commandText, executable, noop, Replica, reset, type Vote } from './replica.js';
-import { acceptors, RunLog } from './run-log.js';
+import { acceptorNames, RunLog } from './run-log.js';
 import { assertRunsPass, type Pick, runCount, type World } from './simulation.js';
 
 /** The client's commands. It sends the last only after the last change of leader. */
@@ -15,33 +15,58 @@ const maxLeaders = 6;
 /** A message is known by the sentence that describes its delivery. */
 type Move = 'elect' | 'request' | { readonly message: string; readonly isDuplicated: boolean };
 
+/** A leader that has been replaced may be only slow, so all keep running. */
+interface Leader {
+  readonly program: Program;
+  state: unknown;
+  readonly promisers: Set<string>;
+  readonly requested: Set<Command>;
+  readonly proposed: Set<Command>;
+  /** The requests that it has not yet given a slot. */
+  readonly unplaced: Set<Command>;
+}
+
 class Counter implements World<Move> {
-  readonly log = new RunLog();
+  readonly log: RunLog;
   readonly #program: Program;
-  /** The state of the leader of each ballot. One that has been replaced may be only slow. */
-  readonly #leaders: unknown[] = [];
-  readonly #acceptors = acceptors.map((name) => ({
-    name,
-    isUp: true,
-    maxBal: -1,
-    votes: new Map<number, Vote>(),
-  }));
+  readonly #names: readonly string[];
+  readonly #quorum: number;
+  /** By ballot. */
+  readonly #leaders: Leader[] = [];
+  readonly #acceptors: readonly {
+    readonly name: string;
+    isUp: boolean;
+    maxBal: number;
+    readonly votes: Map<number, Vote>;
+  }[];
   readonly #replicas: readonly Replica[];
   readonly #network = new Map<string, () => void>();
+  readonly #proposals: Vote[] = [];
   readonly #voters = new Map<string, Set<string>>();
   readonly #chosen = new Map<number, Command>();
   #requests = 0;
   #cutOff: string | undefined;
 
-  constructor(leader: Program, replica: Program) {
-    this.#program = leader;
-    this.#replicas = [new Replica(replica), new Replica(replica)];
+  constructor(program: Program, size: number) {
+    this.#program = program;
+    this.#names = acceptorNames(size);
+    this.#quorum = Math.floor(size / 2) + 1;
+    this.#acceptors = this.#names.map((name) => ({ name, isUp: true, maxBal: -1, votes: new Map() }));
+    this.#replicas = ['1', '2'].map((node) => new Replica(this.#start(node, 'replica.ts')));
+    this.log = new RunLog(this.#names);
+    this.log.steps.push(`the acceptors are ${this.#names.join(', ')}`);
+  }
+
+  #start(node: string, file: string): Program {
+    const program = this.#program.on(node, file);
+    program.restart();
+    return program;
   }
 
   /** One acceptor at a time is cut off, because leaders must hear from different quorums for their votes to differ. */
   randomMove(pick: Pick): Move {
     if (this.#cutOff === undefined || pick([...Array<boolean>(11).fill(false), true]) === true)
-      this.#cutOff = pick(acceptors);
+      this.#cutOff = pick(this.#names);
     const message = pick([...this.#network.keys()].filter((text) => !text.startsWith(this.#cutOff ?? '')));
     const rare = pick([
       'elect',
@@ -63,9 +88,11 @@ class Counter implements World<Move> {
 
   /** A last leader, with a bare quorum and no loss, must get every command executed. */
   settle(): void {
-    this.log.steps.push('a1 crashes, and so does any leader; all messages in flight are lost');
+    const down = this.#names.slice(0, -this.#quorum);
+    const leaders = this.#leaders.map((_, bal) => `leader ${bal}`);
+    this.log.steps.push(`crash of ${[...down, ...leaders].join(', ')}; any message in flight is lost`);
     this.#network.clear();
-    for (const acceptor of this.#acceptors) acceptor.isUp = acceptor.name !== 'a1';
+    for (const acceptor of this.#acceptors) acceptor.isUp = !down.includes(acceptor.name);
     this.#elect();
     const unanswered = (sent: readonly Command[]): readonly Command[] =>
       sent.filter((command) => !executable(this.#chosen).includes(command));
@@ -95,7 +122,16 @@ class Counter implements World<Move> {
   #elect(): void {
     const bal = this.#leaders.length;
     this.log.steps.push(`leader ${bal} starts ballot ${bal}`);
-    this.#leaders.push(this.#program.call('start', bal, acceptors));
+    const program = this.#start(String(bal), 'leader.ts');
+    const state = program.call('start', bal, this.#names);
+    this.#leaders.push({
+      program,
+      state,
+      promisers: new Set(),
+      requested: new Set(),
+      proposed: new Set(),
+      unplaced: new Set(),
+    });
     for (const acceptor of this.#acceptors.filter(({ isUp }) => isUp))
       this.#network.set(`${acceptor.name} receives the 1a of ballot ${bal}`, () => {
         if (bal <= acceptor.maxBal) return this.log.add('and ignores it');
@@ -123,9 +159,13 @@ class Counter implements World<Move> {
     this.#lead(bal, { type: 'request', command });
   }
 
-  #lead(bal: number, input: object): void {
-    const { state, effects } = callStep(this.#program, this.#leaders[bal], structuredClone(input) as Message);
-    this.#leaders[bal] = state;
+  #lead(bal: number, input: Partial<Message & Vote & { votes: readonly Vote[] }>): void {
+    const leader = this.#leaders[bal] as Leader;
+    if (input.acc !== undefined) leader.promisers.add(input.acc);
+    if (input.command !== undefined)
+      for (const set of [leader.requested, leader.unplaced]) set.add(input.command);
+    const { state, effects } = callStep(leader.program, leader.state, structuredClone(input) as Message);
+    leader.state = state;
     for (const { message } of effects.filter(({ type }) => type === 'send')) {
       const { slot = -1, command: proposed } = message as Partial<Vote>;
       const command = [noop, ...commands].find((known) => canonical(known) === canonical(proposed));
@@ -139,14 +179,25 @@ class Counter implements World<Move> {
         throw new Rejection(
           `Your leader sent ${show(message)}, which is not a 2a message for its ballot with a slot and a command.`,
         );
+      const isKnown =
+        command === noop || this.#proposals.some((vote) => vote.slot === slot && vote.command === command);
       this.#propose({ slot, bal, command });
+      leader.proposed.add(command);
+      if (!isKnown && !leader.unplaced.delete(command))
+        throw new Rejection(
+          `Your leader proposes ${commandText(command)} in one more slot, without a new request for it.`,
+        );
     }
+    const waiting = [...leader.requested].find((command) => !leader.proposed.has(command));
+    if (waiting !== undefined && leader.promisers.size >= this.#quorum)
+      throw new Rejection(`A quorum has promised, but your leader has not proposed ${commandText(waiting)}.`);
   }
 
   #propose(vote: Vote): void {
     const { slot, bal: ballot, command } = vote;
     const value = commandText(command);
     const proposal = `${value} in slot ${slot} of ballot ${ballot}`;
+    this.#proposals.push(vote);
     this.log.add(`proposes ${value} in slot ${slot}`);
     this.log.record('Propose', { node: `leader ${ballot}`, slot, ballot, value });
     for (const acceptor of this.#acceptors.filter(({ isUp }) => isUp))
@@ -157,8 +208,8 @@ class Counter implements World<Move> {
         this.log.record('Accept', { node: acceptor.name, slot, ballot, value });
         const voters = (this.#voters.get(proposal) ?? new Set()).add(acceptor.name);
         this.#voters.set(proposal, voters);
-        this.log.add(voters.size === 2 ? 'and votes, so it is chosen' : 'and votes');
-        if (voters.size === 2) this.#choose(vote);
+        this.log.add(voters.size === this.#quorum ? 'and votes, so it is chosen' : 'and votes');
+        if (voters.size === this.#quorum) this.#choose(vote);
       });
   }
 
@@ -174,7 +225,7 @@ class Counter implements World<Move> {
 }
 
 export const replicatedCounter: ProgramGrader = async (program) => {
-  const replica = program.open('replica.ts');
-  await assertRunsPass(() => new Counter(program, replica));
+  // Most runs have three acceptors, where reports differ most often. Four and five tell a majority from a fixed count.
+  await assertRunsPass((seed) => new Counter(program, seed <= 400 ? 3 : 4 + (seed % 2)));
   return `In ${counted(runCount, 'run')} with changes of leader, your replicas executed every command once and in the same order, and the Paxos kit accepted each trace.`;
 };

@@ -3,19 +3,27 @@ import { counted } from '@synod/tla';
 import { Rejection } from '../exercise.js';
 import type { Message } from './plain.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';
+import { acceptorNames } from './run-log.js';
 
 /** A quorum of five, and one more vote. */
 const maxVotes = 4;
 
 /**
- * The votes of a run of Paxos. Ballot 1 has no quorum, so the others may have another value. The empty string is a
- * value too, which exposes a test of truthiness.
+ * The votes of a run of Paxos. Ballot 1 has no quorum, so the others may have another value. The last clusters
+ * vote for the empty string, or in ballot 0, which exposes tests of truthiness.
  */
-const votesOf = (acceptors: readonly string[]): readonly Message[] =>
-  acceptors.flatMap((acc, index) => [
+function votesOf(acceptors: readonly string[]): readonly Message[] {
+  const isAlone = acceptors.length === 1;
+  return acceptors.flatMap((acc, index) => [
     ...(2 * index + 2 <= acceptors.length ? [{ type: '2b', acc, bal: 1, val: 'v1' }] : []),
-    ...[9, 10].map((bal) => ({ type: '2b', acc, bal, val: '' })),
+    ...[isAlone ? 0 : 9, 10].map((bal) => ({
+      type: '2b',
+      acc,
+      bal,
+      val: isAlone || acceptors.length === 5 ? '' : 'v2',
+    })),
   ]);
+}
 
 function checkRun(program: Program, acceptors: readonly string[], votes: readonly Message[]): void {
   let state = program.call('start', acceptors);
@@ -40,7 +48,7 @@ function checkRun(program: Program, acceptors: readonly string[], votes: readonl
 export const exactLearner: ProgramGrader = (program) => {
   let count = 0;
   for (const size of [3, 4, 5, 1]) {
-    const acceptors = frozen(Array.from({ length: size }, (_, index) => `a${index + 1}`));
+    const acceptors = acceptorNames(size);
     const runs: (readonly Message[])[] = [[]];
     for (const run of runs) {
       checkRun(program, acceptors, run);

@@ -24,6 +24,7 @@ export class Program {
   readonly #files: Files;
   /** The file that is being graded. */
   readonly #answer: string;
+  readonly #copies = new Map<string, Program>();
   readonly #evaluate: (exports: object) => void;
   #exports: { [name: string]: unknown } = {};
 
@@ -56,16 +57,18 @@ export class Program {
     this.restart();
   }
 
-  /** Loads another of the files, or a copy of this one with top-level variables of its own. */
-  open(file: string): Program {
-    return new Program(file, this.#files, this);
+  /** One of the files as it runs on a node, with top-level variables of its own. */
+  on(node: string, file: string): Program {
+    const copy = this.#copies.get(node + file) ?? new Program(file, this.#files, this);
+    this.#copies.set(node + file, copy);
+    return copy;
   }
 
   #import(name: string): object {
     const file = name.replace(/.*\//, '').replace(/(?:\.[jt]s)?$/, '.ts');
     if (this.#file !== this.#answer || file === this.#file || !Object.hasOwn(this.#files, file))
       throw new Error(`an answer can import only types, so it cannot load ${name}`);
-    return this.open(file).#exports;
+    return this.on('', file).#exports;
   }
 
   /** Evaluates the module afresh, so that its top-level variables are lost, as in a crash. */
@@ -91,7 +94,7 @@ export class Program {
       const { stack = '', loc } = Object(error) as { stack?: string; loc?: { line: number } };
       const line = loc?.line ?? Number(/^\d+/.exec(stack.split(`${this.#file}:`)[1] ?? '')?.[0]);
       const text = error instanceof Error ? String(error) : show(error);
-      const advice = /read.only|not extensible/.test(text)
+      const advice = /read.only|not extensible|non-writable/.test(text)
         ? '\nThe arguments are frozen. Build a new value instead of changing one.'
         : '';
       const known = Number.isNaN(line) ? undefined : line;

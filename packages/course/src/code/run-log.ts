@@ -3,7 +3,8 @@ import { checkRun, observedPaxosLoader } from '@synod/validate/internal';
 import { filesOf, pathsIn, textOf } from '../content.js';
 import { load } from '../model.js';
 
-export const acceptors: readonly string[] = Object.freeze(['a1', 'a2', 'a3']);
+export const acceptorNames = (count: number): readonly string[] =>
+  Object.freeze(Array.from({ length: count }, (_, index) => `a${index + 1}`));
 
 /** Why a run fails, and the number of its steps that show it. */
 export interface Failure {
@@ -19,9 +20,14 @@ let kit: Promise<ReturnType<typeof observedPaxosLoader>> | undefined;
 export class RunLog {
   readonly steps: string[] = [];
   /** Each line of the trace, with the number of its step. A retransmission adds none. */
-  readonly #lines = new Map([
-    [JSON.stringify({ trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors } }), 0],
-  ]);
+  readonly #lines = new Map<string, number>();
+
+  constructor(acceptors: readonly string[]) {
+    this.#lines.set(
+      JSON.stringify({ trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors } }),
+      0,
+    );
+  }
 
   /** Adds a line to the current step, which is the last of `steps`. */
   record(action: string, params: object): void {

@@ -68,9 +68,9 @@ export async function seededRun<Move, W extends World<Move>>(
 }
 
 /** @throws Rejection with the first run that fails */
-export async function assertRunsPass<Move>(create: () => World<Move>): Promise<void> {
+export async function assertRunsPass<Move>(create: (seed: number) => World<Move>): Promise<void> {
   for (let seed = 1; seed <= runCount; seed++) {
-    const { world, failure } = await seededRun(create, seed);
+    const { world, failure } = await seededRun(() => create(seed), seed);
     if (failure === undefined) continue;
     const steps = world.log.steps.slice(0, failure.steps).map((step, index) => `  ${index + 1}. ${step}`);
     const run = steps.length === 0 ? [] : ['In this run:', ...steps];

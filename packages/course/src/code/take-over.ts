@@ -13,25 +13,34 @@ type Round = Vote & { readonly voters: readonly string[] };
 
 /**
  * The histories of a slot: no vote; a chosen command that one acceptor reports; and the same after a minority voted
- * for another, which is then the more frequent report. Ballots 9 and 10 expose a comparison as strings.
+ * for another, which is then the more frequent report, or after votes in two ballots. Ballots 9 and 10 expose a
+ * comparison as strings.
  */
 function histories(slot: number): readonly (readonly Round[])[] {
   const chosen = (acc: string, bal: number): Round => ({
     slot,
     bal,
-    command: slot === 1 && acc === 'a5' ? noop : add(2 * slot + 1, slot + 1),
+    command: slot === 2 && acc === 'a5' ? noop : add(2 * slot + 1, slot + 1),
     voters: ['a1', 'a2', acc],
   });
-  const earlier = (acc: string): Round => ({
+  const earlier = (bal: number, voters: readonly string[]): Round => ({
     slot,
-    bal: 9,
-    command: add(2 * slot + 2, 100),
-    voters: quorum.filter((other) => other !== acc),
+    bal,
+    command: add(100 * bal + slot, bal),
+    voters,
   });
+  const others = (acc: string): readonly string[] => quorum.filter((other) => other !== acc);
   return [
     [],
     ...quorum.map((acc) => [chosen(acc, 0)]),
-    ...quorum.map((acc) => [earlier(acc), chosen(acc, 10)]),
+    ...quorum.map((acc) => [earlier(9, others(acc)), chosen(acc, 10)]),
+    ...quorum.flatMap((acc) =>
+      [others(acc), others(acc).toReversed()].map((pair) => [
+        earlier(2, pair.slice(0, 1)),
+        earlier(9, pair.slice(1)),
+        chosen(acc, 10),
+      ]),
+    ),
   ];
 }
 
@@ -50,7 +59,7 @@ function problemIn(slot: number, entries: readonly Entry[], rounds: readonly Rou
     : `Your leader proposes ${show(entry.command)} in slot ${slot}, which has no reported vote and needs a no-op.`;
 }
 
-function checkRun(program: Program, rounds: readonly Round[]): void {
+function checkRun(program: Program, rounds: readonly Round[], order: (a: Vote, b: Vote) => number): void {
   const promises = quorum.map((acc) => ({
     type: '1b',
     acc,
@@ -58,7 +67,7 @@ function checkRun(program: Program, rounds: readonly Round[]): void {
     votes: rounds
       .filter(({ voters }) => voters.includes(acc))
       .map(({ slot, bal, command }) => ({ slot, bal, command: { ...command } }))
-      .toReversed(),
+      .toSorted(order),
   }));
   const result = program.call('takeOver', frozen(promises));
   if (!Array.isArray(result) || !Array.from(result).every((entry) => Number.isInteger(Object(entry).slot)))
@@ -92,11 +101,12 @@ function checkRun(program: Program, rounds: readonly Round[]): void {
 }
 
 export const safeTakeOver: ProgramGrader = (program) => {
-  const runs = [0, 1, 2, 10].reduce<readonly (readonly Round[])[]>(
+  const runs = [0, 2, 10].reduce<readonly (readonly Round[])[]>(
     (shorter, slot) => histories(slot).flatMap((history) => shorter.map((rounds) => [...rounds, ...history])),
     [[]],
   );
-  for (const rounds of runs) checkRun(program, rounds);
+  for (const rounds of runs)
+    for (const sign of [1, -1]) checkRun(program, rounds, (a, b) => sign * (a.slot - b.slot));
   return Promise.resolve(
     `After ${counted(runs.length, 'run')} of earlier leaders, yours kept every chosen command and left no gap.`,
   );

@@ -45,7 +45,7 @@ export function DiagramQuiz({ diagrams, text, onChange }: QuizProps): JSX.Elemen
                   key={choice}
                   type="button"
                   aria-label={`${names[question]}: ${choice}`}
-                  class={answers[question]?.includes(choice) ? 'btn primary' : 'btn'}
+                  class="btn"
                   aria-pressed={answers[question]?.includes(choice)}
                   onClick={() => toggle(question, choice)}
                 >

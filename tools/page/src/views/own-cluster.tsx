@@ -32,7 +32,8 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
   } = useLatest(request, (worker, moves) => worker.call('runCluster', answers ?? storedAnswers(), moves));
   const { steps = [], failure, trace = '' } = run ?? {};
   const rows = useMemo(() => (run ? ownRows(run) : []), [run]);
-  const position = Math.min(at ?? steps.length, steps.length);
+  const isToWatch = typeof input === 'number' && failure === undefined;
+  const position = Math.min(at ?? (isToWatch ? 0 : steps.length), steps.length);
   const shown = steps.slice(0, position).map(({ move }) => move);
   const applyMove = (move: ClusterMove): void => {
     // A second click may come before the result of the first.

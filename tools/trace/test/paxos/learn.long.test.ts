@@ -11,7 +11,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { findExercise } from '@synod/course/internal';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { answers } from '../../../../packages/course/test/answers.js';
 import { expectOneLine, main, synod } from '../synod.js';
 
 let dir: string;
@@ -32,8 +34,8 @@ const learn = (...args: readonly string[]) => synod(['learn', dir, ...args]);
 
 it('writes the course with working links, keeps answers, and restores deleted files', async () => {
   expect((await learn('--write')).stdout).toMatch(/Next: 1\.1 [^]*1-tla\.md[^]*enabled-steps\.txt/);
-  for (const page of readdirSync(join(dir, 'chapters')))
-    for (const [, target = ''] of read(`chapters/${page}`).matchAll(/\]\(([^)#]+\.(?:md|tla))[^)]*\)/g))
+  for (const page of readdirSync(join(dir, 'chapters')).filter((name) => name.endsWith('.md')))
+    for (const [, target = ''] of read(`chapters/${page}`).matchAll(/\]\(([^)#]+\.(?:md|tla|svg))[^)]*\)/g))
       expect(existsSync(join(dir, 'chapters', target)), `${page}: ${target}`).toBe(true);
   write(steps, Buffer.from(`\ufeff${rightSteps.replaceAll('\n', '\r\n')}`, 'utf16le'));
   rmSync(join(dir, counter));
@@ -80,6 +82,38 @@ it("--check withdraws an earlier release's pass, and ignores its wording of the 
   expect(read('.synod/passed')).toBe('');
 });
 
+it('--check grades a directory of 1.5.0 without the later exercises, unless it has one of them', async () => {
+  await learn('--write');
+  const added = readdirSync(join(dir, 'exercises')).filter((name) => /^(?:8\.[56]|10\.)/.test(name));
+  const remove = (name = '') => rmSync(join(dir, 'exercises', name), { recursive: true });
+  added.slice(1).forEach((name) => void remove(name));
+  expect(JSON.parse((await learn('--check', '--json')).stdout)).toMatchObject({ total: 33 });
+  remove(added[0]);
+  const { stdout, stderr } = await learn('--check', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ total: 28 });
+  expect(stderr).toContain('5 newer exercises are not in this directory');
+  write('chapters/8-system.md', 'my notes');
+  await learn('--write');
+  expect(read('chapters.old/8-system.md')).toBe('my notes');
+  expect(read('chapters/8-system.md')).toContain('8.6');
+});
+
+it('runs the cluster with the earlier answers, and grades it again when one changes', async () => {
+  await learn('--write');
+  const solve = (name: string) => {
+    const exercise = findExercise(name) ?? expect.unreachable();
+    const file = `exercises/${exercise.number}-${name}/${exercise.file}`;
+    write(file, answers[name]?.right[0]?.(read(file)) ?? '');
+    return file;
+  };
+  const [learner = ''] = ['learner', 'proposer', 'restart', 'cluster'].map(solve);
+  expect((await learn('--check', '--exercise', '8.6')).stdout).toMatch(/^passed[^]*cluster\.html/);
+  write(learner, read(learner).replace('2 * voters.size', '9 * voters.size'));
+  const { stdout } = await learn('--check', '--exercise', '8.6');
+  expect(stdout).toContain('ChosenByQuorum');
+  expect(read('.synod/cluster.html')).toContain('9 * voters.size');
+});
+
 it('an endless loop is inconclusive', async () => {
   await learn('--write');
   write(generator, 'for (;;);');
@@ -115,7 +149,7 @@ it('grades on save, and survives a loop, an exit and a syntax error', { timeout:
   write(generator, '\nexport function* Next( {;');
   await shows('consensus.ts:2');
   write(steps, rightSteps);
-  await shows('1 of 28 passed. Next: 1.2');
+  await shows('1 of 33 passed. Next: 1.2');
   child.stdin.write('s\n');
   await shows('Next: 1.3');
   child.stdin.write('q\n');

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import {
   exercises,
@@ -7,11 +7,9 @@ import {
   pathsIn,
   startingText,
   textOf,
+  usedBy,
 } from '@synod/course/internal';
 import { decodeText, InputError } from '@synod/tla';
-
-export const usedBy = ({ uses = [] }: NumberedExercise): readonly NumberedExercise[] =>
-  exercises.filter(({ file }) => uses.includes(file));
 
 /** The learner's copy of the course. */
 export class CourseDirectory {
@@ -42,6 +40,7 @@ export class CourseDirectory {
   write(): void {
     if (statSync(this.#dir, { throwIfNoEntry: false })?.isDirectory() === false)
       throw new InputError('options', `${this.#dir} is not a directory`);
+    this.#retireChapters();
     for (const path of pathsIn('chapters'))
       writeIfMissing(join(this.#dir, path), withLocalLinks(textOf(path)));
     for (const path of pathsIn('specs')) writeIfMissing(join(this.#dir, path), textOf(path));
@@ -96,6 +95,14 @@ export class CourseDirectory {
     } catch {
       return undefined;
     }
+  }
+
+  /** The chapters of an older release do not introduce the newer exercises. They are kept, as they may have notes. */
+  #retireChapters(): void {
+    const chapters = join(this.#dir, 'chapters');
+    const isOlder = existsSync(join(this.#dir, 'exercises')) && this.written().length < exercises.length;
+    if (isOlder && existsSync(chapters) && !existsSync(`${chapters}.old`))
+      renameSync(chapters, `${chapters}.old`);
   }
 
   #pathOf({ number, name }: NumberedExercise, file: string): string {

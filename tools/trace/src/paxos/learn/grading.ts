@@ -7,10 +7,11 @@ import {
   isSameText,
   type NumberedExercise,
   startingText,
+  usedBy,
 } from '@synod/course/internal';
 import { pageText } from '@synod/page';
 import type { ReportContent } from '@synod/page/internal';
-import { type CourseDirectory, usedBy } from './directory.js';
+import type { CourseDirectory } from './directory.js';
 import type { GradingRequest } from './worker.js';
 
 export interface Result extends Grade {
