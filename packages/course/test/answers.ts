@@ -153,7 +153,8 @@ const replica = code(`let { value, next, executedIds } = state;
     value = type === 'add' ? value + amount : 0;
   }
   return { value, next, waiting, executedIds };`);
-const leader = code(`let { promises, waiting, next } = state;
+const leader = edit(
+  code(`let { promises, waiting, next } = state;
   let entries = [];
   if (message.type === 'request') waiting = [...waiting, message.command];
   else if (!promises.some((m) => m.acc === message.acc)) promises = [...promises, message];
@@ -165,7 +166,9 @@ const leader = code(`let { promises, waiting, next } = state;
     entries = [...entries, ...waiting.map((command) => ({ slot: next++, command }))];
     waiting = [];
   }
-  return { state: { ...state, promises, waiting, next }, effects: entries.map((entry) => ({ type: 'send', message: { type: '2a', bal: state.ballot, ...entry } })) };`);
+  return { state: { ...state, promises, waiting, next }, effects: entries.map((entry) => ({ type: 'send', message: { type: '2a', bal: state.ballot, ...entry } })) };`),
+  ['  return { state, effects: [] };\n', ''],
+);
 const pastGap = edit(replica, [
   'ready = waiting.find(({ slot }) => slot === next)',
   'ready = waiting.shift()',

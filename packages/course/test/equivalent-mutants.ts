@@ -19,6 +19,12 @@ export const equivalentMutants: { readonly [exercise: string]: readonly string[]
   ],
   // A missing field is falsy.
   proposer: ['22: hasProposed: false → left out'],
+  cluster: [
+    // Only the number of records is read.
+    '18: record: bal → left out',
+    // No promise can arrive between the two, so a ballot that a crash frees has no proposal.
+    "18: [{ type: 'persist', record: bal }, { type: 'send', message: { type: '1a', bal } }] → [{ type: 'send', message: { type: '1a', bal } }, { type: 'persist', record: bal }]",
+  ],
   // Each only omits parameters, which the recorded message determines.
   'record-trace': [
     '1: a: m.acc → left out',

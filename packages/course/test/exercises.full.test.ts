@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { exercises, findExercise, startingText } from '../src/internal.js';
 import { gradeExercise } from '../src/node/internal.js';
 import { type Answer, answers, faultyParts, submit } from './answers.js';
@@ -38,9 +38,11 @@ it.each(faultyParts)(
   '%s exposes a fault in %s (%#)',
   { timeout: 300_000 },
   async (name, file, part, message) => {
-    const exercise = findExercise(name) ?? expect.unreachable();
-    const used = exercises.find((other) => other.file === file) ?? expect.unreachable();
-    const files = submit(exercise, answers[name]?.right[0] ?? expect.unreachable());
+    const exercise = findExercise(name);
+    const used = exercises.find((other) => other.file === file);
+    const solution = answers[name]?.right[0];
+    assert(exercise && used && solution);
+    const files = submit(exercise, solution);
     expect(await gradeExercise(exercise, { ...files, [file]: part(startingText(used)) })).toMatchObject({
       verdict: 'failed',
       message: expect.stringMatching(message),

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exercises, findExercise, startingText } from '@synod/course/internal';
 import type { Browser, Page } from 'puppeteer-core';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { answers } from '../../../packages/course/test/answers.js';
 import { browsers, expectText, goToLineEnd, launch, open, press, tabTo } from './browsers.js';
 
@@ -61,8 +61,14 @@ it.skipIf(chrome.path === undefined)(
   },
 );
 
+function exerciseNamed(name: string) {
+  const exercise = findExercise(name);
+  assert(exercise);
+  return exercise;
+}
+
 async function showExercise(page: Page, name: string): Promise<void> {
-  const { page: chapter, title } = findExercise(name) ?? expect.unreachable();
+  const { page: chapter, title } = exerciseNamed(name);
   await page.evaluate((hash) => location.assign(hash), `#learn/${chapter.replace('.md', '')}/${name}`);
   await page.waitForFunction(
     (text) => document.querySelector('.exercise h2')?.textContent === text,
@@ -71,8 +77,7 @@ async function showExercise(page: Page, name: string): Promise<void> {
   );
 }
 
-const solution = (name: string) =>
-  answers[name]?.right[0]?.(startingText(findExercise(name) ?? expect.unreachable())) ?? '';
+const solution = (name: string) => answers[name]?.right[0]?.(startingText(exerciseNamed(name))) ?? '';
 
 describe.each(browsers.filter(({ path }) => path !== undefined))(
   'in $name',
@@ -115,7 +120,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))(
       await expectText(page, 'from a3, and learns B');
 
       await showExercise(page, 'restart');
-      await replaceAnswer(page, startingText(findExercise('restart') ?? expect.unreachable()));
+      await replaceAnswer(page, startingText(exerciseNamed('restart')));
       await expectText(page, 'Not yet.');
       await showExercise(page, 'cluster');
       await press(page, 'Watch this run');

@@ -1,6 +1,8 @@
 // Gives the learner's acceptor every short sequence of messages, and crashes a durable one after each effect.
 // The oracle is the starting file of the durable acceptor, which is correct while it stays up.
+
 import { counted } from '@synod/tla';
+import inspect from 'object-inspect';
 import { filesOf } from '../content.js';
 import { Rejection } from '../exercise.js';
 import {
@@ -48,7 +50,7 @@ class Run {
 
   /** Equal for runs that have the same state and disk. */
   get key(): string {
-    return show([this.#state, this.#disk], Number.POSITIVE_INFINITY);
+    return inspect([this.#state, this.#disk], { depth: Number.POSITIVE_INFINITY });
   }
 
   /** Returns the number of effects that the acceptor asked for. */

@@ -23,7 +23,9 @@ export async function runCluster(files: Files, run: number | readonly ClusterMov
     const create = (): Cluster => new Cluster(program);
     const { world, failure } = await (typeof run === 'number'
       ? seededRun(create, run)
-      : play(create(), (cluster) => run.forEach((move) => void cluster.apply(move))));
+      : play(create(), (cluster) => {
+          for (const move of run) cluster.apply(move);
+        }));
     const steps = world.frames
       .slice(0, failure?.steps)
       .map((frame, index) => ({ ...frame, text: world.log.steps[index] ?? '' }));

@@ -286,7 +286,7 @@ export class Cluster implements World<ClusterMove> {
 
 /** The learner's own fields are left out, because a worker may not be able to send them. */
 const shown = ({ acceptor, proposer, learner }: Memory): Memory => ({
-  ...(acceptor && { acceptor: { maxBal: Number(acceptor.maxBal), maxVBal: -1, maxVal: null } }),
+  ...(acceptor && { acceptor: { maxBal: acceptor.maxBal, maxVBal: -1, maxVal: null } }),
   ...(proposer && { proposer: { ...proposer, state: undefined } }),
   ...(typeof learner?.chosen === 'string' && { learner: { chosen: learner.chosen } }),
 });

@@ -7,7 +7,7 @@ import { type Files, type Grader, Rejection } from '../exercise.js';
 const maxPrintedLines = 10;
 
 /** Formats a JavaScript value on one line. */
-export const show = (value: unknown, depth: number = 6): string => inspect(value, { depth });
+export const show = (value: unknown): string => inspect(value, { depth: 6 });
 
 /** Freezes a value and its parts, so that a change to an argument throws on the line that makes it. */
 export function frozen<T>(value: T): T {

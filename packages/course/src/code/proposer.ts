@@ -116,7 +116,7 @@ function checkRun(
     const received = messages.slice(0, index + 1);
     const rejection = (problem: string): Rejection =>
       new Rejection(
-        `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${show(own)}, and it has received:\n  ${received.map((value) => show(value)).join('\n  ')}`,
+        `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${show(own)}, and it has received:\n  ${received.map(show).join('\n  ')}`,
       );
     const allowed = values.filter((value) => proposed === undefined && isEnabled(received, value));
     // As on a network, a duplicate is another object, which `includes` and a Set do not recognise.
@@ -136,7 +136,7 @@ function checkRun(
         throw rejection(`Your proposer proposed ${show(value)} before a quorum had promised its ballot.`);
       if (!allowed.includes(value))
         throw rejection(
-          `Your proposer proposed ${show(value)}, but Phase2a allows only ${allowed.map((value) => show(value)).join(', ')}.`,
+          `Your proposer proposed ${show(value)}, but Phase2a allows only ${allowed.map(show).join(', ')}.`,
         );
       if (value !== own && !received.some(({ mval }) => mval === value))
         throw rejection(

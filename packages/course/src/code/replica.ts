@@ -62,6 +62,7 @@ export class Replica {
 const logs: readonly (readonly Command[])[] = [
   [add(1, 1), reset(2), add(3, 10), add(4, 10)],
   [noop, add(1, 1), noop, add(2, -5)],
+  [add(1, 1), noop, noop, add(2, 10)],
   [add(1, 1), add(2, 10), add(1, 1), add(3, 100)],
   [add(1, 1), reset(2), add(1, 1), add(3, 10)],
   [reset(1), add(2, 1), reset(1), add(3, 10)],

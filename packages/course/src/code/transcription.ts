@@ -145,12 +145,12 @@ function fieldsText(state: unknown, before?: PlainState): string {
 function valueText(value: unknown, before: unknown): string {
   if (value instanceof Set) return `${show(value)} (use an array, not a Set)`;
   if (!Array.isArray(value)) return show(value);
-  const list = `[${value.map((value) => show(value)).join(value.length > 2 ? ',\n         ' : ', ')}]`;
+  const list = `[${value.map(show).join(value.length > 2 ? ',\n         ' : ', ')}]`;
   if (!Array.isArray(before) || before.length === 0) return list;
   const [old, now] = [new Set(before.map(canonical)), new Set(value.map(canonical))];
   if ([...old].some((element) => !now.has(element))) return list;
   return `as before, plus ${value
     .filter((element) => !old.has(canonical(element)))
-    .map((value) => show(value))
+    .map(show)
     .join(', ')}`;
 }

@@ -1,9 +1,11 @@
-import type { NumberedExercise } from '../course.js';
-import { type Grader, Rejection } from '../exercise.js';
+import { type Exercise, type Grader, Rejection } from '../exercise.js';
 import { gradeWith } from '../grade.js';
 
 /** Begins a failure with the earlier exercise that does not pass, if there is one, because that is the likely cause. */
-export function blamingEarlier(grader: Grader, earlier: () => readonly NumberedExercise[]): Grader {
+export function blamingEarlier(
+  grader: Grader,
+  earlier: () => readonly (Exercise & { readonly number: string })[],
+): Grader {
   return async (submission) => {
     try {
       return await grader(submission);

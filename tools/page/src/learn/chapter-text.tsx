@@ -69,7 +69,9 @@ export function ChapterText({
       const figure = figures[place.dataset['name'] ?? ''];
       if (figure !== undefined) render(<LiveFigure figure={figure} />, place);
     }
-    return () => places.forEach((place) => void render(null, place));
+    return () => {
+      for (const place of places) render(null, place);
+    };
   }, [html]);
   return <article ref={article} class="chapter" dangerouslySetInnerHTML={{ __html: html }} />;
 }

@@ -85,6 +85,19 @@ export function ExercisePanel({ exercise, next, onGraded, openSpecification }: P
         )}
       </div>
       <Hints hints={exercise.hints} />
+      <GivenFiles given={given} />
+      <p>
+        <button type="button" class="link small" onClick={reset}>
+          Start this exercise again
+        </button>
+      </p>
+    </>
+  );
+}
+
+function GivenFiles({ given }: Pick<CourseExercise, 'given'>): JSX.Element {
+  return (
+    <>
       {Object.entries(given)
         .filter(([givenFile]) => !givenFile.endsWith('.cfg'))
         .map(([givenFile, content]) => (
@@ -100,11 +113,6 @@ export function ExercisePanel({ exercise, next, onGraded, openSpecification }: P
             </pre>
           </details>
         ))}
-      <p>
-        <button type="button" class="link small" onClick={reset}>
-          Start this exercise again
-        </button>
-      </p>
     </>
   );
 }

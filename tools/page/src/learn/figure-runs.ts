@@ -54,10 +54,11 @@ const runs: { readonly [name: string]: FigureRun } = {
   ],
 };
 
+const laneOf = (argument = ''): string => argument.replace(/^\d/, 'p$&').replace(/^(?:red|blue)$/, 'c');
+
 /** The steps of the algorithms of chapter 3, whose first argument is a node, a ballot, or the answer to a client. */
 function nodeRows(steps: readonly EnabledStep[]): readonly RunRow[] {
   const parts = steps.map(({ label }) => label.split(/\W+/));
-  const laneOf = (argument = ''): string => argument.replace(/^\d/, 'p$&').replace(/^(?:red|blue)$/, 'c');
   return steps.map(({ label, description = '' }, index) => {
     const [action = '', first, second] = parts[index] ?? [];
     const source = parts.slice(0, index).findLastIndex(([, other]) => other === second);
@@ -104,7 +105,7 @@ async function figureOf([shows, root, labels]: FigureRun, files: ModelSource['fi
   return {
     hasList: shows !== 'diagram',
     rows: shows === 'levels' ? rows.map(withLevels) : rows,
-    states: steps.map(({ state, to }) => ({ state, marks: { chosen: session.inspect(to).marks?.chosen } })),
+    states: steps.map(({ state, to }) => ({ state, marks: { chosen: session.inspect(to).marks.chosen } })),
   };
 }
 

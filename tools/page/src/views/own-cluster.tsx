@@ -1,4 +1,4 @@
-import type { ClusterMove, Files } from '@synod/course/internal';
+import type { ClusterMove, ClusterRun, Files } from '@synod/course/internal';
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { ErrorMessage, Panel, Progress, ViewHeader } from '../components/common.js';
@@ -40,23 +40,9 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
     setRequest((pending) => [...(pending === input || typeof pending === 'number' ? shown : pending), move]);
     goTo(undefined);
   };
-  const [headline, ...details] = failure?.split('\n') ?? [];
-  const verdict =
-    steps.length === 0
-      ? 'Your cluster has taken no step yet.'
-      : 'The Paxos kit accepts this run of your cluster.';
   return (
     <>
-      <ViewHeader
-        headline={headline ?? (run ? verdict : 'Your cluster')}
-        isViolation={failure !== undefined}
-        description={
-          <>
-            {details.join(' ')} The nodes run your answers to 8.2, 8.3, 8.5 and{' '}
-            <a href="#learn/8-system/cluster">8.6</a>. Click a message or a control to take over the run.
-          </>
-        }
-      >
+      <Verdict run={run}>
         {children}
         <button type="button" class="btn" onClick={() => setSeed(seed + 1)}>
           Random run
@@ -72,7 +58,7 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
         >
           Save trace
         </button>
-      </ViewHeader>
+      </Verdict>
       {problem !== undefined && <ErrorMessage problem={problem} />}
       <div class="two-columns">
         <Panel title="Steps">
@@ -100,5 +86,34 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
         </div>
       </div>
     </>
+  );
+}
+
+function Verdict({
+  run,
+  children,
+}: {
+  run: ClusterRun | undefined;
+  children: ComponentChildren;
+}): JSX.Element {
+  const { steps = [], failure } = run ?? {};
+  const [headline, ...details] = failure?.split('\n') ?? [];
+  const verdict =
+    steps.length === 0
+      ? 'Your cluster has taken no step yet.'
+      : 'The Paxos kit accepts this run of your cluster.';
+  return (
+    <ViewHeader
+      headline={headline ?? (run ? verdict : 'Your cluster')}
+      isViolation={failure !== undefined}
+      description={
+        <>
+          {details.join(' ')} The nodes run your answers to 8.2, 8.3, 8.5 and{' '}
+          <a href="#learn/8-system/cluster">8.6</a>. Click a message or a control to take over the run.
+        </>
+      }
+    >
+      {children}
+    </ViewHeader>
   );
 }

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { findExercise } from '@synod/course/internal';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, assert, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { answers } from '../../../../packages/course/test/answers.js';
 import { expectOneLine, main, synod } from '../synod.js';
 
@@ -86,7 +86,7 @@ it('--check grades a directory of 1.5.0 without the later exercises, unless it h
   await learn('--write');
   const added = readdirSync(join(dir, 'exercises')).filter((name) => /^(?:8\.[56]|10\.)/.test(name));
   const remove = (name = '') => rmSync(join(dir, 'exercises', name), { recursive: true });
-  added.slice(1).forEach((name) => void remove(name));
+  for (const name of added.slice(1)) remove(name);
   expect(JSON.parse((await learn('--check', '--json')).stdout)).toMatchObject({ total: 33 });
   remove(added[0]);
   const { stdout, stderr } = await learn('--check', '--json');
@@ -101,7 +101,8 @@ it('--check grades a directory of 1.5.0 without the later exercises, unless it h
 it('runs the cluster with the earlier answers, and grades it again when one changes', async () => {
   await learn('--write');
   const solve = (name: string) => {
-    const exercise = findExercise(name) ?? expect.unreachable();
+    const exercise = findExercise(name);
+    assert(exercise);
     const file = `exercises/${exercise.number}-${name}/${exercise.file}`;
     write(file, answers[name]?.right[0]?.(read(file)) ?? '');
     return file;

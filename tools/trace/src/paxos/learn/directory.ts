@@ -73,10 +73,12 @@ export class CourseDirectory {
 
   /** The exercises of the release that last wrote this directory. */
   written(): readonly NumberedExercise[] {
-    const releases = exercises
-      .filter((exercise) => existsSync(dirname(this.answerPath(exercise))))
-      .map(({ since }) => since);
-    return exercises.filter(({ since }) => since === undefined || releases.includes(since));
+    const releases = new Set(
+      exercises
+        .filter((exercise) => existsSync(dirname(this.answerPath(exercise))))
+        .map(({ since }) => since),
+    );
+    return exercises.filter(({ since }) => since === undefined || releases.has(since));
   }
 
   /** Reads one of the command's own files, which are in `.synod`. */
