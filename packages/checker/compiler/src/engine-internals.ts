@@ -26,7 +26,7 @@ interface Capabilities {
 export interface WalkSupport {
   readonly engine: Engine;
   /** Together they emit what `Engine.next` does. They must be called through `EngineHeap.enter`. */
-  readonly disjuncts: () => readonly Engine['next'][];
+  readonly disjuncts: () => readonly { readonly run: Engine['next']; readonly action?: string }[];
   readonly memoBytes: () => number;
   /** Creates an engine that has only the constants of this one. Undefined if they cannot be carried over. */
   readonly resume: () => Engine | undefined;

@@ -47,7 +47,9 @@ interface GeneratedEngine
     Pick<Engine, 'actionConstraints' | 'hasEffects'>,
     Required<Pick<Engine, 'assumptions'>> {
   readonly init: GeneratedInit;
-  readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet, guard: Leaf['guard']) => void) => void;
+  readonly leaves?: (
+    add: (run: Leaf['run'], reads: ReadSet, guard: Leaf['guard'], action: string) => void,
+  ) => void;
   readonly invariants: readonly (StatePredicate & MemoizableProgram['invariants'][number])[];
   readonly constraints: GeneratedEngine['invariants'];
   readonly properties: readonly (EngineProperty & MemoizableProgram['properties'][number])[];
@@ -88,7 +90,7 @@ function instantiate(
   const walkable = (finished: Engine): Engine => {
     const walks: WalkSupport = {
       engine: finished,
-      disjuncts: () => parts.leaves.map(({ run }) => run),
+      disjuncts: () => parts.leaves,
       memoBytes: () => plainMemoizer().usage.bytes,
       resume: () => (canResume(table, data) ? instantiate(program, undefined, table, true) : undefined),
     };
@@ -230,7 +232,7 @@ function reductions(
 function splitNext(code: GeneratedEngine): readonly Leaf[] {
   const leaves: Leaf[] = [];
   try {
-    code.leaves?.((run, reads, guard) => leaves.push({ run, reads, guard }));
+    code.leaves?.((run, reads, guard, action) => leaves.push({ run, reads, guard, action }));
   } catch (error) {
     const run = (): never => {
       throw error;

@@ -55,7 +55,7 @@ export function readSetCode(w: CodeWriter, node: Formula | Plan, constants: Cons
 export function leafMemoCode(w: CodeWriter, plan: Plan, constants: Constants): string {
   const reads = readSetCode(w, plan, constants);
   const guard = guardPrefix(w, plan);
-  if (guard === undefined) return reads;
+  if (guard === undefined) return `${reads}, undefined`;
   const holds = w.stateFunction((inner) => {
     writePlan({ w: inner, onState: (out) => out.push('return true;') }, guard);
     return 'false';

@@ -229,7 +229,8 @@ export type Constants = ReadonlySet<Local>;
 /**
  * Splits a next-state relation into leaves (sub-actions) by expanding disjunctions, and existential quantifiers over
  * constant sets. `\E a \in Acceptor : Phase1b(a) \/ Phase2b(a)` has two leaves per acceptor. The generated code passes
- * each leaf's successor function to `add`, followed by the arguments that `memoCode` generates.
+ * each leaf's successor function to `add`, followed by the arguments that `memoCode` generates, and a name that the
+ * instances of one action share.
  *
  * @param memoCode undefined if the leaves are not memoized
  * @param expanded the enclosing quantifiers
@@ -280,7 +281,9 @@ function writeLeaf(
       const stepWriter = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
       writePlan({ w: stepWriter, ...target }, part);
     };
-    w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode?.(w, part, constants)});`);
+    const run = w.stateFunction(write, ['from', 'at', 'emit']);
+    const memo = memoCode?.(w, part, constants) ?? 'undefined, undefined';
+    w.push(`add(${run}, ${memo}, ${JSON.stringify(w.fresh('action'))});`);
   }
 }
 

@@ -53,7 +53,7 @@ export function emitSearch(lowered: Lowered, { actionPaths = [] }: Engine): Code
     w,
     objectCode({
       actions: w.function(['add'], (inner) => {
-        writeLeaves(inner, lowered.next as Plan, { onState, choices }, () => '');
+        writeLeaves(inner, lowered.next as Plan, { onState, choices }, () => 'undefined');
       }),
       invariants: all(lowered.invariants),
       constraints: all(lowered.constraints),

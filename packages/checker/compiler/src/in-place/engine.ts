@@ -9,12 +9,12 @@ import type { Lowered } from '../ir/model.js';
 import { enterTable, InternTable, stringOrder, wordOf } from '../values/intern-table.js';
 import { LoggedValues } from './logged.js';
 import { type Slots, withSlots } from './loops/sites.js';
-import { type Names, Program } from './program.js';
+import { InPlaceProgram, type Names } from './program.js';
 import { type JsonEvent, type StepContext, successorOf } from './step.js';
 import { attempt, Budget, gaveUp, scanWeight } from './values/budget.js';
 import { keyOf } from './values/canonical.js';
 import { countParts, importer, intern, toTla } from './values/convert.js';
-import { inUniverse, List, type Universe, type Value } from './values/values.js';
+import { inUniverse, SmallSet, type Universe, type Value } from './values/values.js';
 
 /** A state of an ordinary engine. */
 export interface EncodedState {
@@ -22,6 +22,7 @@ export interface EncodedState {
   readonly words: Int32Array;
 }
 
+/** The credit for the key of one variable. */
 const maxKeyWork = 300;
 
 /** A state that stays valid, whatever steps are taken from it or from any other. */
@@ -113,7 +114,7 @@ export class InPlaceEngine {
   readonly #options: InPlaceOptions;
   readonly #universe: Universe;
   readonly #logged: LoggedValues;
-  #program: Program | undefined;
+  #program: InPlaceProgram | undefined;
   /** For the operators that it borrows from the ordinary engine. */
   #scratch: InternTable | undefined;
 
@@ -126,7 +127,7 @@ export class InPlaceEngine {
       stringOrder: stringOrder(lowered.texts),
       shapes: new Map(),
       sortsSteps: false,
-      emptySet: new List([]),
+      emptySet: new SmallSet([]),
       lastId: 0,
       identities: new WeakMap(),
     };
@@ -155,7 +156,7 @@ export class InPlaceEngine {
     this.#logged.allowsEmptyObject = checks.allowsEmptyObject;
     const budget = new Budget(this.credit * scanWeight);
     const values = this.#attempt(budget, () => {
-      const program = (this.#program ??= new Program(this.#lowered, names));
+      const program = (this.#program ??= new InPlaceProgram(this.#lowered, names));
       const context = {
         program,
         logged: this.#logged,

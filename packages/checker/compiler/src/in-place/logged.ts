@@ -16,9 +16,9 @@ import {
   isFunction,
   isLarge,
   isSet,
-  List,
   type Operand,
   type SetValue,
+  SmallSet,
   type Value,
 } from './values/values.js';
 
@@ -26,6 +26,7 @@ export type JsonObject = { readonly [name: string]: Json };
 
 const maxFieldLists = 32;
 const maxKnownValues = 500;
+/** In characters of JSON. */
 const maxKnownLength = 200;
 
 /** The JSON of a key in a `#map` that has `{}`, or an integer written as a string. Those have their own rules there. */
@@ -90,7 +91,7 @@ export class LoggedValues {
     for (const part of parts) {
       const found = this.#find(set, part, true);
       if (found.length === 0) return false;
-      for (const element of found) keys.add(set instanceof List ? element : keyOf(element));
+      for (const element of found) keys.add(set instanceof SmallSet ? element : keyOf(element));
     }
     return keys.size === set.size;
   }

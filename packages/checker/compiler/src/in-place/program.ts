@@ -32,7 +32,7 @@ export interface Names {
 }
 
 /** The code of a model. Each part is compiled when a trace first needs it. */
-export class Program {
+export class InPlaceProgram {
   /** It takes the variables of a state, and then those of its successor. Undefined if there are no constraints. */
   readonly isWithinConstraints: OfState<boolean> | undefined;
   readonly #lowered: Lowered;

@@ -2,7 +2,7 @@ import type { Json } from '@synod/tla';
 import type { Known } from '../plan/query/operators.js';
 import type { Step } from './code/actions.js';
 import type { JsonObject, LoggedValues } from './logged.js';
-import type { Checks, Program } from './program.js';
+import type { Checks, InPlaceProgram } from './program.js';
 import { giveUp } from './values/budget.js';
 import { same } from './values/compare.js';
 import type { Value } from './values/values.js';
@@ -17,7 +17,7 @@ export interface JsonEvent {
 }
 
 export interface StepContext {
-  readonly program: Program;
+  readonly program: InPlaceProgram;
   readonly logged: LoggedValues;
   readonly variables: readonly string[];
   readonly onLabel: ((action: string, parameters: readonly Value[]) => void) | undefined;

@@ -13,6 +13,8 @@ type Run = (states: Int32Array, at: number, emit: Emit) => void;
 /** One disjunct of the next-state relation, which is the unit of memoization. */
 export interface Leaf {
   readonly run: Run;
+  /** The same for all instances of an action. */
+  readonly action?: string;
   readonly reads: ReadSet;
   readonly guard?: Guard | undefined;
 }

@@ -21,10 +21,10 @@ export class ActionSampler {
   readonly #random: () => number;
 
   constructor({ disjuncts }: Stepper, random: () => number) {
-    // The instances of one action are closures of the same generated function.
-    const byCode = new Map<string, number[]>();
-    for (const [index, run] of disjuncts.entries()) getOrCompute(byCode, String(run), () => []).push(index);
-    this.#actions = Array.from(byCode.values(), (instances) => ({ instances, weight: 1 }));
+    const byAction = new Map<string | undefined, number[]>();
+    for (const [index, { action }] of disjuncts.entries())
+      getOrCompute(byAction, action, () => []).push(index);
+    this.#actions = Array.from(byAction.values(), (instances) => ({ instances, weight: 1 }));
     this.#random = random;
   }
 

@@ -35,7 +35,7 @@ export class Stepper {
   readonly #expander: Expander;
   #from: Int32Array | undefined;
   #only: readonly Successor[] | undefined;
-  #disjuncts: readonly Engine['next'][] | undefined;
+  #disjuncts: ReturnType<WalkSupport['disjuncts']> | undefined;
   readonly #heap: EngineHeap | undefined;
   #evaluations = 0;
   #expansions = 0;
@@ -95,7 +95,7 @@ export class Stepper {
   }
 
   /** The disjuncts of Next. Only an engine straight from the compiler has them. */
-  get disjuncts(): readonly Engine['next'][] {
+  get disjuncts(): ReturnType<WalkSupport['disjuncts']> {
     return (this.#disjuncts ??= (walkSupportOf(this.engine) as WalkSupport).disjuncts());
   }
 
@@ -106,7 +106,7 @@ export class Stepper {
 
   /** Appends the successors of one disjunct, unchecked. @throws EvaluationError */
   generate(disjunct: number, from: Int32Array, successors: Successor[]): void {
-    const run = this.disjuncts[disjunct] as Engine['next'];
+    const run = this.disjuncts[disjunct]?.run as Engine['next'];
     const emit = (label: number): void =>
       void successors.push({ state: this.engine.successor.slice(), label });
     (this.#heap as EngineHeap).enter(() => run(from, 0, emit));

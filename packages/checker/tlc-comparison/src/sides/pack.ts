@@ -21,22 +21,32 @@ export interface PackedCompiledResult extends PackedSideResult {
   readonly broken: readonly unknown[];
 }
 
-function pack({ graph, operators, ...rest }: SideResult): unknown {
+/** The other fields keep their names, but `toPlain` changes the values in them. */
+type Packed<Side> = PackedSideResult & {
+  readonly [Field in keyof Side as Exclude<Field, keyof SideResult>]: Plain<Side[Field]>;
+};
+type Plain<Part> = Part extends readonly unknown[]
+  ? readonly unknown[]
+  : Part extends object
+    ? unknown
+    : Part;
+
+function pack<Side extends SideResult>({ graph, operators, ...rest }: Side): Packed<Side> {
   const { signatures, arguments: counts, columns } = operators;
   const table = { signatures, arguments: counts, columns };
-  return { graph: packGraph(graph), operators: table, ...(toPlain(rest) as object) };
+  return { ...(toPlain(rest) as Packed<Side>), graph: packGraph(graph), operators: table };
 }
 
-function unpack({ graph, operators, ...rest }: PackedSideResult): unknown {
+function unpack<Side extends SideResult>({ graph, operators, ...rest }: Packed<Side>): Side {
   const { signatures, arguments: counts, columns } = operators;
   const table = operatorTable(signatures, counts, columns);
-  return { graph: unpackGraph(graph), operators: table, ...(fromPlain(rest) as object) };
+  return { ...(fromPlain(rest) as Side), graph: unpackGraph(graph), operators: table };
 }
 
-export const packSideResult = pack as (side: SideResult) => PackedSideResult;
-export const packCompiledResult = pack as (side: CompiledResult) => PackedCompiledResult;
-export const unpackSideResult = unpack as (packed: PackedSideResult) => SideResult;
-export const unpackCompiledResult = unpack as (packed: PackedCompiledResult) => CompiledResult;
+export const packSideResult: (side: SideResult) => PackedSideResult = pack;
+export const packCompiledResult: (side: CompiledResult) => PackedCompiledResult = pack;
+export const unpackSideResult: (packed: PackedSideResult) => SideResult = unpack<SideResult>;
+export const unpackCompiledResult: (packed: PackedCompiledResult) => CompiledResult = unpack<CompiledResult>;
 
 /** Marks a serialized value. It cannot collide with a record field, because it is not a valid TLA+ name. */
 const tag = '#value';

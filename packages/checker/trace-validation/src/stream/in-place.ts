@@ -19,16 +19,28 @@ import type { TraceEvent } from '../trace.js';
 /** The elements of long collections that an event may visit on average. Beyond that, the ordinary engine may be faster. */
 const creditPerEvent = 100;
 /** For building indexes and views: so much at first, and so much for each part of a state. */
-const [initialCredit, creditPerPart] = [30_000, 20];
+const initialCredit = 30_000;
+const creditPerPart = 20;
 
 /** Converting one part of a state, there and back, takes about as long as this many events on the ordinary engine. */
 const eventsPerPart = 0.25;
+/** What giving up wastes for each event of the block, in events on the ordinary engine. */
+const wasteIfExhausted = 4;
+const wasteIfRejected = 0.5;
 /** Events in place must outweigh what giving up has wasted this many times. If not, a pause makes up for it. */
 const wasteRatio = 10;
+const pauseGrowthFactor = 2;
 
 const auditedEvents = 4;
 /** The events that pay for an audit: so many in any case, and so many for each part of the state. */
-const [eventsPerAudit, eventsPerAuditedPart] = isStressTest ? [0, 0] : [10_000, 15];
+const eventsPerAudit = isStressTest ? 0 : 10_000;
+const eventsPerAuditedPart = isStressTest ? 0 : 15;
+/** The audits of a small state that are paid for at the start. */
+const prepaidAudits = 6;
+/** Early in a run, the gap to the next audit is this many times the events so far. */
+const auditGapFactor = 4;
+/** Derived operators may always cost an audit as much as this many plain ones. */
+const derivedCostInAudits = 20;
 
 export class InPlaceMatcher {
   /** The events on the ordinary engine that take as long as converting the last state did. */
@@ -40,8 +52,8 @@ export class InPlaceMatcher {
   #position = 0;
   #resumesAt = 0;
   #pause = 0;
-  /** The events that have not paid for an audit yet. It starts with enough for a small state. */
-  #auditCredit = 6 * eventsPerAudit;
+  /** The events that have not paid for an audit yet. */
+  #auditCredit = prepaidAudits * eventsPerAudit;
   #nextAudit = 0;
 
   /** Returns the reason if the run must stay on the ordinary engine, which is empty if the user cannot change it. */
@@ -95,21 +107,23 @@ export class InPlaceMatcher {
     if (isPaused) return undefined;
     engine.credit += creditPerEvent * events.length;
     const start = isInPlace ? from.state : this.#enter(from);
-    const logged = events.map(jsonEventOf);
-    const split = start && this.#isAuditDue(start, events.length) ? auditedEvents : 0;
-    const audited = split === 0 ? start : start && engine.run(start, logged.slice(0, split), checks);
-    if (audited && split > 0) this.#audit(auditor(), from, events.slice(0, split), audited, checks);
-    const state = audited && engine.run(audited, logged.slice(split), checks);
-    if (state === undefined) this.#pauseAfter(events.length, start);
-    return state && { state };
+    if (start === undefined) return this.#pauseAfter(events.length, undefined);
+    const audited = this.#isAuditDue(start, events.length) ? events.slice(0, auditedEvents) : [];
+    const afterAudited = audited.length === 0 ? start : engine.run(start, audited.map(jsonEventOf), checks);
+    if (afterAudited === undefined) return this.#pauseAfter(events.length, start);
+    if (audited.length > 0) this.#audit(auditor(), from, audited, afterAudited, checks);
+    const state = engine.run(afterAudited, events.slice(audited.length).map(jsonEventOf), checks);
+    return state === undefined ? this.#pauseAfter(events.length, start) : { state };
   }
 
   /** @param start undefined if the state could not be converted */
-  #pauseAfter(events: number, start: InPlaceState | undefined): void {
+  #pauseAfter(events: number, start: InPlaceState | undefined): undefined {
     const isExhausted = this.#engine.credit < 0;
-    const waste = events * (isExhausted ? 4 : 0.5) + eventsPerPart * (start?.parts ?? this.#position);
+    const wastePerEvent = isExhausted ? wasteIfExhausted : wasteIfRejected;
+    const conversionCost = eventsPerPart * (start?.parts ?? this.#position);
+    const waste = events * wastePerEvent + conversionCost;
     const hasPaid = !isExhausted && this.#position - this.#resumesAt > wasteRatio * waste;
-    this.#pause = hasPaid || isStressTest ? 0 : Math.max(wasteRatio * waste, 2 * this.#pause);
+    this.#pause = hasPaid || isStressTest ? 0 : Math.max(wasteRatio * waste, pauseGrowthFactor * this.#pause);
     this.#resumesAt = this.#position + this.#pause;
     if (isExhausted) this.#engine.credit = this.#pause;
   }
@@ -129,7 +143,7 @@ export class InPlaceMatcher {
     const price = eventsPerAudit + eventsPerAuditedPart * (state.parts + this.#engine.peakCost);
     const isDue = this.#nextAudit === 0 || price <= this.#auditCredit;
     if (isDue) this.#auditCredit -= price;
-    this.#nextAudit = this.#position + Math.min(4 * this.#position, eventsPerAudit);
+    this.#nextAudit = this.#position + Math.min(auditGapFactor * this.#position, eventsPerAudit);
     return isDue;
   }
 
@@ -147,7 +161,8 @@ export class InPlaceMatcher {
     // A derived operator can take long to evaluate afresh. Without it, an event may have several successors.
     const skipsDerived =
       !isStressTest &&
-      eventsPerAuditedPart * this.#engine.peakCost > Math.max(this.#position, 20 * eventsPerAudit);
+      eventsPerAuditedPart * this.#engine.peakCost >
+        Math.max(this.#position, derivedCostInAudits * eventsPerAudit);
     let cause: unknown;
     try {
       const matcher = new Matcher(

@@ -11,7 +11,7 @@ import { each } from '../loops/scans.js';
 import { contains } from '../values/compare.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { setOf } from '../values/sets.js';
-import { asSet, isSet, List, type Operand, type SetValue, type Value } from '../values/values.js';
+import { asSet, isSet, type Operand, type SetValue, SmallSet, type Value } from '../values/values.js';
 import { extended, type Scope, type Translator, withElement } from './formulas.js';
 import { asTest, asValue, not } from './logic.js';
 import {
@@ -48,7 +48,8 @@ const invoke = (rest: (...values: Operand[]) => boolean, ...values: Operand[]): 
 /** The common cases of `restrict`: a parameter is logged as a scalar, or as a record from a set that is enumerated. */
 function byParameter({ parameters, logged }: Step, index: number, set: Operand): Operand | undefined {
   const json = parameters[index];
-  if (typeof json !== 'object') return json === undefined ? undefined : new List(logged.members(set, json));
+  if (typeof json !== 'object')
+    return json === undefined ? undefined : new SmallSet(logged.members(set, json));
   const isRecord = !Array.isArray(json) && Object.keys(json ?? {})[0]?.[0] !== '#';
   return isRecord && isSet(set) ? set : undefined;
 }

@@ -14,7 +14,7 @@ import { functionOn, update } from '../values/functions.js';
 import { functions, hasForm, product } from '../values/lazy-sets.js';
 import { filter, setOf, unionOfAll, unionOfEach } from '../values/sets.js';
 import { apply } from '../values/tables.js';
-import { enumerated, Fields, type Shape, tuple, universe, type Value } from '../values/values.js';
+import { enumerated, type Shape, SmallFunction, tuple, universe, type Value } from '../values/values.js';
 import { chooseTerm, existsTerm, functionTerm, libraryTerms } from './idioms.js';
 import { and, asTest, asValue, defined, not, or } from './logic.js';
 import { operatorTerm } from './operators.js';
@@ -62,7 +62,7 @@ export function withElement(
   );
 }
 
-const record = (shape: Shape, items: readonly Value[]): Fields => new Fields(shape, items);
+const record = (shape: Shape, items: readonly Value[]): SmallFunction => new SmallFunction(shape, items);
 
 export class Translator {
   readonly #lowering: Lowering;

@@ -15,7 +15,7 @@ import { equal } from '../values/compare.js';
 import { length } from '../values/functions.js';
 import { setOf } from '../values/sets.js';
 import { apply } from '../values/tables.js';
-import { boolean, domain, isLarge, Keys } from '../values/values.js';
+import { boolean, domain, isLarge, TableDomain } from '../values/values.js';
 import { enabledIn } from './guards.js';
 import { less, negate } from './logic.js';
 import { candidatesOf, lookupOf } from './lookups.js';
@@ -72,7 +72,9 @@ const quickOperators = new Set<unknown>([
   inputAt,
 ]);
 
-const isQuick = ({ op, args }: Term, levels = 3): boolean =>
+const maxQuickLevels = 3;
+
+const isQuick = ({ op, args }: Term, levels = maxQuickLevels): boolean =>
   args.length === 0 ||
   (levels > 0 && quickOperators.has(op) && args.every((arg) => isQuick(arg, levels - 1)));
 
@@ -96,7 +98,7 @@ const sites = new WeakMap<Term, Operator>();
 
 /** A loop over a sorted set may stop early. */
 function presort(constant: unknown): unknown {
-  if (constant instanceof Keys) sorted(constant);
+  if (constant instanceof TableDomain) sorted(constant);
   return constant;
 }
 

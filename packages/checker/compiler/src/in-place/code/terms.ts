@@ -45,7 +45,7 @@ function terms(): Terms {
   return ++table.count > maxTerms ? giveUp('too many terms') : table;
 }
 
-/** A term is shared by its uses, but its code is repeated in each. */
+/** In characters. A term is shared by its uses, but its code is repeated in each. */
 const maxSourceLength = 5_000_000;
 
 /** Counts the characters that a term adds to the generated source. */

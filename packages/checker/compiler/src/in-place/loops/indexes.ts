@@ -1,4 +1,4 @@
-import { attempt, charge, giveUp } from '../values/budget.js';
+import { attempt, chargeFor, giveUp } from '../values/budget.js';
 import { fits, keyOf, listText } from '../values/canonical.js';
 import { changes } from '../values/compare.js';
 import { noteOn } from '../values/tables.js';
@@ -10,11 +10,11 @@ import {
   integer,
   isLarge,
   isLazy,
-  Keys,
-  List,
   type Operand,
   Sequence,
   type SetValue,
+  SmallSet,
+  TableDomain,
   universe,
   type Value,
 } from '../values/values.js';
@@ -118,7 +118,8 @@ class Index {
       let position = first;
       if (!isAdded)
         for (const own = keyOf(argument); keyOf(bucket[position + 1] as Value) !== own; ) position += 2;
-      charge(((position - first) >> 5) + ((bucket.length - position) >> 9));
+      chargeFor('searchedBucketEntries', position - first);
+      chargeFor('movedBucketEntries', bucket.length - position);
       if (isAdded) bucket.splice(position, 0, rank, argument);
       else bucket.splice(position, 2);
     }
@@ -137,13 +138,13 @@ function firstFrom(bucket: readonly Value[], rank: number): number {
 
 /** Undefined if there are few rows, or if a row has ever failed to be classified. */
 function indexOf(rows: Operand, conditions: readonly Condition[]): Index | undefined {
-  const storage = rows instanceof Keys ? rows.version : rows;
+  const storage = rows instanceof TableDomain ? rows.version : rows;
   if (!isLarge(rows) || !(storage instanceof Version || storage instanceof Sequence)) return undefined;
   const note = noteOn<{ index: Index | null }>(storage, conditions);
   const { index = new Index(conditions) } = note;
   // An update that does not finish leaves the index unusable.
   note.index = null;
-  note.index = attempt(() => index?.update(rows as Keys)) ?? null;
+  note.index = attempt(() => index?.update(rows as TableDomain)) ?? null;
   return note.index ?? undefined;
 }
 
@@ -156,7 +157,7 @@ export function lookUp(
   rows: Operand,
   conditions: readonly Condition[],
   probes: readonly Value[] | undefined,
-): List | undefined {
+): SmallSet | undefined {
   const index = probes && indexOf(rows, conditions);
   if (probes === undefined || index === undefined) return undefined;
   return attempt(() => {
@@ -174,7 +175,7 @@ export function lookUp(
     }
     const found: Value[] = [];
     for (let i = start; i < end; i += 2) found.push(bucket[i + 1] as Value);
-    return new List(found);
+    return new SmallSet(found);
   });
 }
 

@@ -2,8 +2,14 @@ import { attempt, budget } from '../values/budget.js';
 import { listText } from '../values/canonical.js';
 import { isLarge, type Operand, type Value } from '../values/values.js';
 
+/** In units of credit: the cost of a call that is worth remembering, and the most that its key may cost. */
 const minCost = 100;
+const maxKeyCost = 1000;
 const maxKeys = 5000;
+/** In misses, each of which cancels a hit: the allowance at the start, and the loss if a key cannot be built. */
+const initialMisses = 2500;
+const missesPerFailedKey = 50;
+const keyCharactersPerMiss = 256;
 
 /**
  * Makes a costly function remember its small results for small values. A few variables often recur while the state as a
@@ -12,17 +18,20 @@ const maxKeys = 5000;
 export function remembering(evaluate: (...values: Value[]) => Operand): typeof evaluate {
   const results = new Map<string | undefined, Operand>();
   let cost = 0;
-  let surplus = maxKeys / 2;
+  let surplus = initialMisses;
   return (...values) => {
     const { credit } = budget;
     let key: string | undefined;
     if (cost > minCost && surplus > 0) {
-      budget.credit = Math.min(cost, 10 * minCost);
+      budget.credit = Math.min(cost, maxKeyCost);
       key = attempt(() => listText('<', values));
       budget.credit = credit;
       const known = results.get(key);
-      surplus += known !== undefined ? 1 : key === undefined ? -50 : -1 - (key.length >> 8);
-      if (known !== undefined) return known;
+      if (known !== undefined) {
+        surplus += 1;
+        return known;
+      }
+      surplus -= key === undefined ? missesPerFailedKey : 1 + Math.floor(key.length / keyCharactersPerMiss);
     }
     const result = evaluate(...values);
     cost = credit - budget.credit;

@@ -2,7 +2,14 @@
 import { charge, giveUp } from '../values/budget.js';
 import { sorted } from '../values/canonical.js';
 import { setOf } from '../values/sets.js';
-import { elements, Keys, type Operand, type SetValue, universe, type Value } from '../values/values.js';
+import {
+  elements,
+  type Operand,
+  type SetValue,
+  TableDomain,
+  universe,
+  type Value,
+} from '../values/values.js';
 
 type Test = (element: Value) => boolean;
 
@@ -24,7 +31,7 @@ function first(set: Operand, test: Test): Value | undefined {
 }
 
 export const exists = (set: Operand, test: Test): boolean =>
-  set instanceof Keys && set.sorted === undefined ? each(set, test) : first(set, test) !== undefined;
+  set instanceof TableDomain && set.sorted === undefined ? each(set, test) : first(set, test) !== undefined;
 
 export const choose = (set: Operand, test: Test): Value => first(set, test) ?? giveUp('nothing to choose');
 

@@ -9,22 +9,22 @@ import {
   enumerated,
   isLarge,
   isLazy,
-  Keys,
   type Operand,
   type SetValue,
+  TableDomain,
   universe,
   type Value,
 } from '../values/values.js';
 import type { Key } from '../values/versions.js';
 import { choose, each, exists, image, least } from './scans.js';
-import { type Output, View } from './view.js';
+import { LoopView, type Output } from './view.js';
 import type { Instance } from './watches.js';
 
 /** What a site remembers for one binding of its free names. Any slot gives the right result, so keys may collide. */
 interface Slot {
   /** The elements that scans have visited. A view is built once they have cost as much. */
   debt: number;
-  view?: View | undefined;
+  view?: LoopView | undefined;
   last?: readonly [left: SetValue, right: SetValue, result: SetValue];
 }
 
@@ -46,6 +46,7 @@ export function withSlots<T>(next: Slots, work: () => T): T {
 
 /** Each view follows every change, so many of them are slower than an index. */
 const maxSlots = 64;
+const scansAfterFailedView = 16;
 
 function slotOf(site: object, locals: readonly Operand[]): Slot {
   const byKey = getOrCompute(slots, site, () => new Map<Key, Slot>());
@@ -88,16 +89,16 @@ export function loopSite(scan: Scan, code: () => LoopCode): (...operands: never[
   let hasRun = false;
   const fromView = (slot: Slot, set: SetValue, scope: Operand[]): Operand | undefined => {
     const { inputs, body } = (code().tracked as NonNullable<LoopCode['tracked']>)();
-    const view = slot.view ?? new View(body, outputs.get(scan) as Output);
+    const view = slot.view ?? new LoopView(body, outputs.get(scan) as Output);
     // A view evaluates instances that a scan may never reach. If one fails, scans take over for a while.
     slot.view = undefined;
-    slot.debt = -16 * set.size;
+    slot.debt = -scansAfterFailedView * set.size;
     const table = attempt(() => view.update(set, inputs(...scope)));
     if (table === undefined) return undefined;
     slot.view = view;
     if (scan === each || scan === exists) return table.size > 0;
-    if (scan === choose) return least(new Keys(table));
-    return scan === functionOn ? table : new Keys(table);
+    if (scan === choose) return least(new TableDomain(table));
+    return scan === functionOn ? table : new TableDomain(table);
   };
   const run = (
     operand: Operand,
@@ -140,7 +141,8 @@ export const setOperators: ReadonlyMap<unknown, (isInLeft: boolean, isInRight: b
 export function setOperatorSite(operator: SetOperator): (...operands: never[]) => Operand {
   const keeps = setOperators.get(operator);
   const run = (left: Operand, right: Operand, locals: Operand[]): Operand => {
-    if (!(left instanceof Keys && right instanceof Keys && isLarge(right))) return operator(left, right);
+    if (!(left instanceof TableDomain && right instanceof TableDomain && isLarge(right)))
+      return operator(left, right);
     const slot = slotOf(run, locals);
     const [oldLeft, oldRight, old] = slot.last ?? [left, right, operator(left, right) as SetValue];
     const updates = [...changes(oldLeft, left), ...changes(oldRight, right)].map(

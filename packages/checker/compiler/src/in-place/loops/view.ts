@@ -6,6 +6,10 @@ import { elements, type Operand, type SetValue, type Value } from '../values/val
 import type { Version } from '../values/versions.js';
 import { type Instance, Watch } from './watches.js';
 
+/** The watches are renewed after this many evaluations for each element, plus `minWear`. */
+const wearPerElement = 6;
+const minWear = 1000;
+
 /** What a view keeps: the elements whose instance is true, the value of each instance, or the set of those values. */
 export type Output = 'selection' | 'function' | 'image';
 
@@ -14,7 +18,7 @@ export type Output = 'selection' | 'function' | 'image';
  * instance was evaluated without an error. A view thus belongs to no state, and nothing needs undoing when a step is dropped.
  * One whose update gives up must be discarded.
  */
-export class View {
+export class LoopView {
   readonly #body: (element: Value, instance: Instance) => Value;
   readonly #output: Output;
   #set: SetValue | undefined;
@@ -33,7 +37,8 @@ export class View {
 
   /** Returns the function, or a table whose domain is the selection or the image. */
   update(set: SetValue, inputs: readonly (Operand | undefined)[]): Version<Value> {
-    const affected = this.#wear < 6 * set.size + 1000 ? attempt(() => this.#affected(inputs)) : undefined;
+    const affected =
+      this.#wear < wearPerElement * set.size + minWear ? attempt(() => this.#affected(inputs)) : undefined;
     const changed = changes(this.#set ?? set, set);
     this.#set = set;
     if (affected === undefined) {

@@ -1,6 +1,6 @@
 // Records which parts of its inputs each instance of a loop's body has read.
 import { getOrCompute } from '../../cache.js';
-import { attempt, charge, giveUp } from '../values/budget.js';
+import { attempt, chargeFor, giveUp } from '../values/budget.js';
 import { fits, keyOf } from '../values/canonical.js';
 import { type Change, changes, isIn, same } from '../values/compare.js';
 import { apply } from '../values/tables.js';
@@ -17,6 +17,9 @@ import {
 } from '../values/values.js';
 import { type Key, Type } from '../values/versions.js';
 import { Classifier, type Condition } from './indexes.js';
+
+/** The integers between an old and a new bound that are tried one by one. */
+const maxJumpKeys = 10_000;
 
 /** One evaluation of a body. It is new each time, so a cached subterm never hides a read from a later one. */
 export interface Instance {
@@ -65,8 +68,8 @@ class Readers {
 
   takeBetween(low: number, high: number, stale: Value[]): void {
     const isWide = !this.#readsOwn && high - low > this.#byKey.size;
-    if (!isWide && high - low > 10_000) giveUp('a long jump');
-    charge((isWide ? this.#byKey.size : high - low) >> 2);
+    if (!isWide && high - low > maxJumpKeys) giveUp('a long jump');
+    chargeFor('plainElements', isWide ? this.#byKey.size : high - low);
     if (!isWide) for (let key = low; key <= high; key++) this.takeAt(key, stale);
     else
       for (const key of this.#byKey.keys())

@@ -46,7 +46,24 @@ export function enterBudget(next: Budget): Budget {
 
 /** The ordinary engine may avoid a pass over a long collection, so each of its elements costs this much, and not 1. */
 export const scanWeight = 32;
+/** In elements. */
 const maxShortPass = 64;
+const grantedPasses = 20;
+
+/** Cheaper work than visiting an element: how much of each kind costs one unit of credit. */
+const perCredit = {
+  /** Compared, copied or looked up, without evaluating anything. */
+  plainElements: 4,
+  typedItems: 2,
+  versions: 8,
+  characters: 16,
+  searchedBucketEntries: 32,
+  movedBucketEntries: 512,
+} as const;
+
+/** Charges for such work, rounded down. */
+export const chargeFor = (kind: keyof typeof perCredit, count: number): void =>
+  charge((count / perCredit[kind]) | 0);
 
 export function charge(elements: number): void {
   budget.credit -= elements > maxShortPass ? scanWeight * elements : elements;
@@ -55,8 +72,9 @@ export function charge(elements: number): void {
 
 /** Pays for the first few passes over a set. A large constant is in no state, so nothing else would. */
 export function grant(elements: number): void {
-  budget.credit += 20 * scanWeight * elements;
-  budget.granted += 20 * scanWeight * elements;
+  const credit = grantedPasses * scanWeight * elements;
+  budget.credit += credit;
+  budget.granted += credit;
 }
 
 /** The ordinary engine does not overflow its stack at this depth. */

@@ -1,16 +1,16 @@
 // What does not depend on the class of a value: its key, its place in TLC's order, and its type.
-import { charge, giveUp } from './budget.js';
+import { charge, chargeFor, giveUp } from './budget.js';
 import {
   domain,
   elements,
   enumerated,
-  Fields,
   type FunctionValue,
   isSet,
-  List,
   type Operand,
   Sequence,
   type Shape,
+  SmallFunction,
+  SmallSet,
   tuple,
   universe,
   type Value,
@@ -28,24 +28,27 @@ function textOf(value: Value): string {
   if (typeof value !== 'object') return `${value}`;
   if (isSet(value)) return listText('{', sorted(value));
   const f = canonical(value);
-  return (f.text ??= listText(f instanceof Fields ? f.shape.id : '<', f.items));
+  return (f.text ??= listText(f instanceof SmallFunction ? f.shape.id : '<', f.items));
 }
 
-/** A text repeats the parts that a value shares, as in a chain of blocks. Interning does not. */
+/** In characters. A text repeats the parts that a value shares, as in a chain of blocks. Interning does not. */
 const maxTextLength = 10_000;
+/** The fixed cost of building a text, or of checking a function's type. */
+const creditPerCall = 4;
 
 /** Unlike a concatenation, the result of `join` is flat, so it takes no more memory than its characters. */
 export function listText(tag: string | number, items: readonly Value[]): string {
-  charge(4);
+  charge(creditPerCall);
   const parts = [textMark, tag];
   for (const item of items) parts.push(textOf(item));
   parts.push(')');
   const text = parts.join();
-  charge(text.length >> 4);
+  chargeFor('characters', text.length);
   return text.length > maxTextLength ? giveUp('a large key') : text;
 }
 
 const maxShapes = 1000;
+/** In fields. */
 const maxShapeSize = 64;
 
 /** @param items sorted, and not `1..n` */
@@ -53,23 +56,24 @@ export function shapeOf(items: readonly Value[]): Shape {
   const { shapes } = universe;
   const text = listText('[', items);
   if (!shapes.has(text) && shapes.size < maxShapes && items.length <= maxShapeSize)
-    shapes.set(text, { id: shapes.size, domain: new List(items) });
-  return shapes.get(text) ?? { id: text, domain: new List(items) };
+    shapes.set(text, { id: shapes.size, domain: new SmallSet(items) });
+  return shapes.get(text) ?? { id: text, domain: new SmallSet(items) };
 }
 
 export const isOneToN = (items: readonly Value[]): boolean => items.every((item, i) => item === i + 1);
 
 /** A function with its values in the order of its domain. Equal functions get the same class and shape. */
-export function canonical(f: FunctionValue): Fields | Sequence {
+export function canonical(f: FunctionValue): SmallFunction | Sequence {
   if (!(f instanceof Version)) return f;
-  if (f.flat !== undefined) return f.flat as Fields | Sequence;
+  if (f.flat !== undefined) return f.flat as SmallFunction | Sequence;
   const table = f.own();
   const valuesAt = (all: readonly Value[]): Value[] => all.map((argument) => f.get(keyOf(argument)) as Value);
-  const last = table.flat instanceof Fields && table.flat.size === f.size ? table.flat.shape : undefined;
+  const last =
+    table.flat instanceof SmallFunction && table.flat.size === f.size ? table.flat.shape : undefined;
   const items = last && valuesAt(elements(last.domain));
-  if (last && items && !items.includes(undefined as never)) return (f.flat = new Fields(last, items));
+  if (last && items && !items.includes(undefined as never)) return (f.flat = new SmallFunction(last, items));
   const all = sorted(domain(f));
-  const flat = isOneToN(all) ? tuple(valuesAt(all)) : new Fields(shapeOf(all), valuesAt(all));
+  const flat = isOneToN(all) ? tuple(valuesAt(all)) : new SmallFunction(shapeOf(all), valuesAt(all));
   table.flat = flat;
   return (f.flat = flat);
 }
@@ -110,7 +114,7 @@ function sortedParts(value: Value & object): readonly Value[] {
 
 /** Longer sequences are expected to have one type of item. */
 const maxTupleSize = 16;
-/** A type takes memory, and grows with the depth of its values. */
+/** In units of credit. A type takes memory, and grows with the depth of its values. */
 const costOfType = 100;
 
 /**
@@ -129,7 +133,7 @@ function partsFit(type: Type, value: Value & object): boolean {
   if (isSet(value)) return elements(value).every((element) => fits(inner, element));
   const f = canonical(value);
   // Only functions with the same domain have their values compared.
-  const id = f instanceof Fields ? f.shape.id : ~f.size;
+  const id = f instanceof SmallFunction ? f.shape.id : ~f.size;
   const isUniform = typeof id === 'string' || id < ~maxTupleSize;
   const form = isUniform ? 'any' : id;
   let ranges = (type.ranges ??= new Map()).get(form);
@@ -137,7 +141,8 @@ function partsFit(type: Type, value: Value & object): boolean {
   if (ranges === undefined) charge(costOfType);
   if (ranges === undefined) type.ranges.set(form, (ranges = []));
   const { items } = f;
-  charge(4 + (items.length >> 1));
+  charge(creditPerCall);
+  chargeFor('typedItems', items.length);
   for (let i = 0; i < items.length; i++)
     if (!fits((ranges[isUniform ? 0 : i] ??= new Type()), items[i] as Value)) return false;
   return true;

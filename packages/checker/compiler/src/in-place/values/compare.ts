@@ -1,6 +1,6 @@
 // Equality, membership and differences. On a large value, each looks only at what has changed since it was last asked.
 import { integersFrom } from '../../values/intern-table.js';
-import { charge, giveUp } from './budget.js';
+import { charge, chargeFor, giveUp } from './budget.js';
 import { fits, keyOf } from './canonical.js';
 import { entry, noteOn } from './tables.js';
 import {
@@ -8,19 +8,19 @@ import {
   asSet,
   domain,
   elements,
-  Fields,
   type FunctionValue,
   Interval,
   isFunction,
   isLarge,
   isRecord,
   isSet,
-  Keys,
   Lazy,
-  List,
   type Operand,
   Sequence,
   type SetValue,
+  SmallFunction,
+  SmallSet,
+  TableDomain,
   type Value,
 } from './values.js';
 import { type Key, pathFrom, tableOf, Version } from './versions.js';
@@ -46,7 +46,7 @@ export function same(a: Value, b: Value): Answer {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object')
     return typeof a === typeof b ? false : (unlike(a) ?? unlike(b));
-  if (a instanceof Fields && b instanceof Fields && a.shape.id === b.shape.id) {
+  if (a instanceof SmallFunction && b instanceof SmallFunction && a.shape.id === b.shape.id) {
     let answer: Answer = true;
     charge(1);
     for (let i = 0; answer && i < a.size; i++) answer = same(a.items[i] as Value, b.items[i] as Value);
@@ -71,9 +71,10 @@ function sameItems(a: Sequence, b: Sequence): Answer {
 
 function sameElements(a: SetValue, b: SetValue): Answer {
   if (a instanceof Interval && b instanceof Interval) return a.size === 0 || a.low === b.low;
-  const changed = a instanceof Keys && b instanceof Keys ? updates(a.version, b.version) : undefined;
+  const changed =
+    a instanceof TableDomain && b instanceof TableDomain ? updates(a.version, b.version) : undefined;
   if (changed !== undefined) return !changed.some(isOfDomain);
-  return a instanceof Keys ? isSubset(a, b) : isSubset(b, a);
+  return a instanceof TableDomain ? isSubset(a, b) : isSubset(b, a);
 }
 
 function kindOfArguments(f: FunctionValue): string {
@@ -99,7 +100,7 @@ export function has(set: Operand, value: Value): Answer {
     if (answer === true) value.memberOf = set.id;
     return answer;
   }
-  if (set instanceof Keys) {
+  if (set instanceof TableDomain) {
     if (set.version.get(keyOf(value)) !== undefined) return true;
     return set.size === 0 || fits(tableOf(set.version).type, value) ? false : undefined;
   }
@@ -107,15 +108,15 @@ export function has(set: Operand, value: Value): Answer {
     return typeof value === 'number'
       ? value >= set.low && value - set.low < set.size
       : set.size > 0 && unlike(value);
-  return listHas(set instanceof List ? set.items : giveUp('not a set'), value);
+  return listHas(set instanceof SmallSet ? set.items : giveUp('not a set'), value);
 }
 
 /** Membership, for a value that the specification does not ask about. Unlike `has`, it leaves a table's type as it is. */
 export const contains = (set: Operand, value: Value): boolean =>
-  set instanceof Keys ? set.version.get(keyOf(value)) !== undefined : has(set, value) === true;
+  set instanceof TableDomain ? set.version.get(keyOf(value)) !== undefined : has(set, value) === true;
 
 export function listHas(items: readonly Value[], value: Value): Answer {
-  charge(items.length >> 2);
+  chargeFor('plainElements', items.length);
   if (typeof value === 'symbol') return items.includes(value);
   let answer: Answer = false;
   for (let i = 0; i < items.length; i++) {
@@ -134,9 +135,9 @@ function allIn(values: readonly Value[], set: Operand): Answer {
 
 export function isSubset(a: Operand, superset: Operand): Answer {
   const b = asSet(superset);
-  if (!(a instanceof Keys)) return allIn(elements(a), b);
-  const subject = b instanceof Keys ? tableOf(b.version) : b instanceof Interval ? Interval : b;
-  const note = noteOn<{ subset: Keys; superset: SetValue | Lazy }>(a.version, subject);
+  if (!(a instanceof TableDomain)) return allIn(elements(a), b);
+  const subject = b instanceof TableDomain ? tableOf(b.version) : b instanceof Interval ? Interval : b;
+  const note = noteOn<{ subset: TableDomain; superset: SetValue | Lazy }>(a.version, subject);
   let answer = note.subset !== undefined || allIn(elements(a), b);
   for (const { argument, after } of changes(note.subset ?? a, a))
     if (after !== undefined) answer = both(answer, has(b, argument));
@@ -150,7 +151,7 @@ export function isSubset(a: Operand, superset: Operand): Answer {
 
 /** Whether all values of a function are in a set. */
 export function valuesIn(f: FunctionValue, set: SetValue | Lazy): Answer {
-  if (f instanceof Fields || (f instanceof Sequence && !isLarge(f))) return allIn(f.items, set);
+  if (f instanceof SmallFunction || (f instanceof Sequence && !isLarge(f))) return allIn(f.items, set);
   const note = noteOn<{ checked: FunctionValue }>(f, set);
   const { checked } = note;
   let answer: Answer = true;
@@ -194,7 +195,7 @@ function updates(a: Version<Value>, b: Version<Value>): readonly Change[] | unde
 export function changes<T extends SetValue | FunctionValue>(a: T | undefined, b: T): readonly Change[] {
   if (a === b) return noChanges;
   const known =
-    a instanceof Keys && b instanceof Keys
+    a instanceof TableDomain && b instanceof TableDomain
       ? updates(a.version, b.version)?.filter(isOfDomain)
       : a instanceof Version && b instanceof Version && updates(a, b);
   if (known) return known;

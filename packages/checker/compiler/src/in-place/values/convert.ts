@@ -14,11 +14,11 @@ import { apply, newTable } from './tables.js';
 import {
   domain,
   elements,
-  Fields,
   int32,
   isSet,
-  Keys,
   Sequence,
+  SmallFunction,
+  TableDomain,
   tuple,
   universe,
   type Value,
@@ -54,7 +54,7 @@ export function importer(): (value: ConcreteValue) => Value {
     const all = value.shape.domain.map(convert);
     const isFlat =
       all.length <= universe.maxSmallSize && all.every((argument) => typeof argument !== 'object');
-    return isFlat ? new Fields(shapeOf(all), items) : newTable(all, items);
+    return isFlat ? new SmallFunction(shapeOf(all), items) : newTable(all, items);
   };
   const convert = (value: ConcreteValue): Value =>
     typeof value === 'object' ? getOrCompute(done, value, () => build(value)) : value;
@@ -93,12 +93,14 @@ export function intern(root: Value): ConcreteValue {
   return convert(root);
 }
 
+const sampledLevels = 4;
+
 /** Estimates the number of a value's parts from a sample, which tells the cost of converting it. */
-export function countParts(value: Value | undefined, levels = 4): number {
+export function countParts(value: Value | undefined, levels: number = sampledLevels): number {
   if (typeof value !== 'object') return 1;
   if (levels === 0) return value.size;
   const inner = (part: Value | undefined): number => countParts(part, levels - 1);
-  if (value instanceof Keys) return countParts(value.version, levels);
+  if (value instanceof TableDomain) return countParts(value.version, levels);
   if (value instanceof Version) return value.size * inner(value.own().values.values().next().value);
   if (value instanceof Sequence) return value.size * inner(value.buffer[value.start]);
   return 'items' in value ? value.items.reduce<number>((sum, item) => sum + inner(item), 1) : value.size;

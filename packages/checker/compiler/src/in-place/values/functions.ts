@@ -7,27 +7,33 @@ import {
   domain,
   elements,
   enumerated,
-  Fields,
   type FunctionValue,
   integer,
   isLarge,
   isLazy,
-  List,
   type Operand,
   Sequence,
+  SmallFunction,
+  SmallSet,
   tuple,
   type Value,
 } from './values.js';
 import { Version } from './versions.js';
 
+/** A function whose domain shrinks by more is built afresh, and not as a version. */
+const maxShrinkFactor = 2;
+/** A sequence is copied once its buffer has this many dropped items for each live one, plus `minDeadItems`. */
+const deadItemsPerItem = 2;
+const minDeadItems = 64;
+
 /** `[x \in set |-> at(x)]` */
 export function functionOn(set: Operand, at: (argument: Value, index: number) => Value): FunctionValue {
   const isFlat =
-    set instanceof List && !isLarge(set) && set.items.every((argument) => typeof argument !== 'object');
+    set instanceof SmallSet && !isLarge(set) && set.items.every((argument) => typeof argument !== 'object');
   const all = isFlat ? sorted(set) : elements(set);
   const items = all.map(at);
   if (isOneToN(all)) return tuple(items);
-  return isFlat ? new Fields((set.shape ??= shapeOf(all)), items) : newTable(all, items, set);
+  return isFlat ? new SmallFunction((set.shape ??= shapeOf(all)), items) : newTable(all, items, set);
 }
 
 export function asTable(f: FunctionValue): Version<Value> {
@@ -42,7 +48,7 @@ export function update(f: FunctionValue, argument: Value, value: Value): Functio
   if (f instanceof Version || (f instanceof Sequence && isLarge(f))) return put(asTable(f), argument, value);
   const items = f instanceof Sequence ? f.items : f.items.slice();
   items[f instanceof Sequence ? (argument as number) - 1 : f.shape.domain.items.indexOf(argument)] = value;
-  return f instanceof Sequence ? tuple(items) : new Fields(f.shape, items);
+  return f instanceof Sequence ? tuple(items) : new SmallFunction(f.shape, items);
 }
 
 /** `(argument :> value) @@ f` if it overwrites, and otherwise `f @@ (argument :> value)`. */
@@ -72,7 +78,7 @@ export function patch(
   const hasTable = base instanceof Version || (base instanceof Sequence && isLarge(base));
   if (!hasTable || exceptions.some(isLazy)) return functionOn(set, at);
   const [from, to] = [domain(base), enumerated(set)];
-  if (2 * to.size + 2 < from.size) return functionOn(set, at);
+  if (maxShrinkFactor * (to.size + 1) < from.size) return functionOn(set, at);
   const updates: (readonly [Value, Value | undefined])[] = [];
   for (const { argument, after } of same(from, to) === true ? [] : changes(from, to))
     updates.push([argument, after === undefined ? undefined : at(argument)]);
@@ -110,7 +116,7 @@ export function subsequence(value: Operand, first: Operand, last: Operand): Sequ
   if (low < 1 || high > s.size) giveUp('out of bounds');
   const part = new Sequence(s.buffer, s.start + low - 1, high - low + 1);
   // A queue must not keep all that has passed through it.
-  return part.start > 2 * part.size + 64 ? tuple(part.items) : part;
+  return part.start > deadItemsPerItem * part.size + minDeadItems ? tuple(part.items) : part;
 }
 
 export const tail = (s: Operand): Sequence => subsequence(s, 2, length(s) || giveUp('an empty sequence'));

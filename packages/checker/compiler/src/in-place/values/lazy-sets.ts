@@ -9,14 +9,14 @@ import {
   domain,
   elements,
   enumerated,
-  Fields,
   isFunction,
   isRecord,
   isSet,
   Lazy,
-  List,
   type Operand,
   type Shape,
+  SmallFunction,
+  SmallSet,
   sharedSet,
   tuple,
   type Value,
@@ -29,22 +29,22 @@ export const integers: Lazy = sharedSet(-2, (value) => typeof value === 'number'
 export const strings: Lazy = sharedSet(-3, (value) => typeof value === 'string' || unlike(value));
 /** The numbers of copies in a bag. */
 export const counts: Lazy = sharedSet(-4, (value) => typeof value === 'number' && value > 0);
-export const booleans = (): List => new List([false, true]);
+export const booleans = (): SmallSet => new SmallSet([false, true]);
 
 /** The set of the values that are made from one element of each set. */
-function combinations(sets: readonly Operand[], make: (items: Value[]) => Value): List {
+function combinations(sets: readonly Operand[], make: (items: Value[]) => Value): SmallSet {
   let rows: Value[][] = [[]];
   for (const items of sets.map(elements)) {
     charge(rows.length * items.length);
     rows = rows.flatMap((row) => items.map((item) => [...row, item]));
   }
-  return new List(rows.map(make));
+  return new SmallSet(rows.map(make));
 }
 
 export function subsets(base: Operand): Lazy {
-  const enumerate = (): List => {
+  const enumerate = (): SmallSet => {
     const all = elements(base);
-    return combinations(all.map(booleans), (row) => new List(all.filter((_, i) => row[i])));
+    return combinations(all.map(booleans), (row) => new SmallSet(all.filter((_, i) => row[i])));
   };
   return new Lazy(
     2 ** asSet(base).size,
@@ -57,7 +57,7 @@ export function subsets(base: Operand): Lazy {
 export function hasForm(value: Value, size: number, shape: Shape | undefined): Answer {
   if (!isFunction(value)) return unlike(value);
   const f = canonical(value);
-  if (!(f instanceof Fields)) return shape === undefined || f.size === 0 ? f.size === size : undefined;
+  if (!(f instanceof SmallFunction)) return shape === undefined || f.size === 0 ? f.size === size : undefined;
   return shape !== undefined && isRecord(f) ? f.shape.id === shape.id : undefined;
 }
 
@@ -66,13 +66,13 @@ export function product(sets: readonly Operand[], shape?: Shape): Lazy {
   const test = (value: Value): Answer => {
     let answer = hasForm(value, sets.length, shape);
     if (answer !== true) return answer;
-    const { items } = canonical(value as Fields);
+    const { items } = canonical(value as SmallFunction);
     for (let i = 0; answer && i < items.length; i++) answer = has(sets[i] as Operand, items[i] as Value);
     return answer;
   };
   const size = sets.reduce<number>((count, set) => count * asSet(set).size, 1);
   return new Lazy(size, test, () =>
-    combinations(sets, (items) => (shape ? new Fields(shape, items) : tuple(items))),
+    combinations(sets, (items) => (shape ? new SmallFunction(shape, items) : tuple(items))),
   );
 }
 
@@ -82,8 +82,9 @@ export function functions(from: Operand, to: Operand): Lazy {
   let knownShape: Shape | undefined;
   const test = (value: Value): Answer => {
     if (!isFunction(value)) return unlike(value);
-    const hasDomain = (value instanceof Fields && value.shape === knownShape) || same(domain(value), all);
-    if (hasDomain && value instanceof Fields) knownShape = value.shape;
+    const hasDomain =
+      (value instanceof SmallFunction && value.shape === knownShape) || same(domain(value), all);
+    if (hasDomain && value instanceof SmallFunction) knownShape = value.shape;
     return hasDomain && valuesIn(value, range);
   };
   return new Lazy(range.size ** all.size, test, () =>

@@ -10,11 +10,11 @@ import {
   Interval,
   integer,
   isLazy,
-  Keys,
   Lazy,
-  List,
   type Operand,
   type SetValue,
+  SmallSet,
+  TableDomain,
   universe,
   type Value,
 } from './values.js';
@@ -23,12 +23,14 @@ export function setOf(items: readonly Value[]): SetValue {
   if (items.length < 2 || items.length > universe.maxSmallSize) return distinct(items);
   const kept: Value[] = [];
   for (const item of items) if (!certain(listHas(kept, item))) kept.push(item);
-  return new List(kept);
+  return new SmallSet(kept);
 }
 
 /** Like `setOf`, for some elements of a set. */
 const distinct = (items: readonly Value[], source?: Operand): SetValue =>
-  items.length > universe.maxSmallSize ? new Keys(newTable(items, items, source)) : new List(items);
+  items.length > universe.maxSmallSize
+    ? new TableDomain(newTable(items, items, source))
+    : new SmallSet(items);
 
 /** As in the ordinary engine. */
 const maxEagerInterval = 64;
@@ -42,18 +44,22 @@ export function add(set: SetValue, value: Value): SetValue {
   if (isIn(value, set)) return set;
   if (set instanceof Interval && value === set.low + set.size)
     return new Interval(set.low, set.size + 1, false);
-  return set instanceof Keys ? new Keys(put(set.version, value, value)) : distinct([...elements(set), value]);
+  return set instanceof TableDomain
+    ? new TableDomain(put(set.version, value, value))
+    : distinct([...elements(set), value]);
 }
 
 export function remove(set: SetValue, value: Value): SetValue {
   if (!isIn(value, set)) return set;
   const isOther = (element: Value): boolean => same(element, value) !== true;
-  if (!(set instanceof Keys)) return distinct(elements(set).filter(isOther));
-  const rest = new Keys(put(set.version, value, undefined));
+  if (!(set instanceof TableDomain)) return distinct(elements(set).filter(isOther));
+  const rest = new TableDomain(put(set.version, value, undefined));
   // A recursion that takes one element after another with CHOOSE then sorts only once.
   if (set.sorted?.[0] === value) rest.sorted = elements(set).slice(1);
   return rest;
 }
+
+const minKeptPerDropped = 4;
 
 /** If few elements go, the result is a version of the set, so it keeps the set's indexes. */
 function filterEnumerated(set: Operand, test: (element: Value) => boolean): SetValue {
@@ -61,7 +67,7 @@ function filterEnumerated(set: Operand, test: (element: Value) => boolean): SetV
   const dropped: Value[] = [];
   for (const element of elements(set)) (test(element) ? kept : dropped).push(element);
   if (dropped.length === 0) return set as SetValue;
-  return set instanceof Keys && 4 * dropped.length < kept.length
+  return set instanceof TableDomain && minKeptPerDropped * dropped.length < kept.length
     ? dropped.reduce<SetValue>(remove, set)
     : distinct(kept, set);
 }
@@ -116,7 +122,7 @@ export function union(a: Operand, b: Operand): SetValue | Lazy {
 }
 
 export function difference(a: Operand, b: Operand): SetValue | Lazy {
-  const removesFew = asSet(b).size < asSet(a).size && a instanceof Keys && !isLazy(b);
+  const removesFew = asSet(b).size < asSet(a).size && a instanceof TableDomain && !isLazy(b);
   return removesFew ? elements(b).reduce<SetValue>(remove, a) : filter(a, (element) => !isIn(element, b));
 }
 

@@ -1,6 +1,6 @@
 import { charge, giveUp } from './budget.js';
 import { fits, keyOf } from './canonical.js';
-import { Fields, Keys, type Operand, Sequence, type Value } from './values.js';
+import { type Operand, Sequence, SmallFunction, TableDomain, type Value } from './values.js';
 import { Table, tableOf, Version } from './versions.js';
 
 /**
@@ -13,10 +13,10 @@ export function newTable(
   source?: Operand,
 ): Version<Value> {
   charge(all.length);
-  const table = new Table<Value>(source instanceof Keys ? tableOf(source.version).type : undefined);
+  const table = new Table<Value>(source instanceof TableDomain ? tableOf(source.version).type : undefined);
   all.forEach((argument, i) => {
     table.write(keyOf(argument), argument, values[i]);
-    if (!(source instanceof Keys) && !fits(table.type, argument)) giveUp('types differ');
+    if (!(source instanceof TableDomain) && !fits(table.type, argument)) giveUp('types differ');
   });
   return new Version(table, table.values.size);
 }
@@ -31,7 +31,7 @@ export function put(from: Version<Value>, argument: Value, value: Value | undefi
 
 /** Undefined outside the domain. */
 export function entry(f: Operand, argument: Value): Value | undefined {
-  if (f instanceof Fields) {
+  if (f instanceof SmallFunction) {
     const all = f.shape.domain.items;
     for (let i = 0; i < all.length; i++) if (all[i] === argument) return f.items[i];
     return undefined;

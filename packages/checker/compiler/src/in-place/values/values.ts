@@ -2,13 +2,13 @@
 // their class. The fields that are not `readonly` are caches: `memberOf` is the `id` of the last lazy set found to contain it.
 import { integersFrom } from '../../values/intern-table.js';
 import { maxEnumeratedSize } from '../../values/primitives.js';
-import { type Budget, charge, enterBudget, giveUp } from './budget.js';
+import { type Budget, charge, chargeFor, enterBudget, giveUp } from './budget.js';
 import { isText, type Key, Version } from './versions.js';
 
 /** A value that can be stored and compared. A symbol is an untyped model value. */
 export type Value = Key | SetValue | FunctionValue;
-export type SetValue = List | Keys | Interval;
-export type FunctionValue = Fields | Sequence | Version<Value>;
+export type SetValue = SmallSet | TableDomain | Interval;
+export type FunctionValue = SmallFunction | Sequence | Version<Value>;
 export type Operand = Value | Lazy;
 
 /** Undefined means false too, but the ordinary engine may fail on values whose types differ. */
@@ -26,7 +26,7 @@ export interface Universe {
   readonly shapes: Map<string, Shape>;
   /** Whether actions must find their steps in the ordinary engine's order, because their labels are kept. */
   sortsSteps: boolean;
-  readonly emptySet: List;
+  readonly emptySet: SmallSet;
   /** The last `id` of a lazy set, or of a value that is too large for a key. */
   lastId: number;
   readonly identities: WeakMap<object, number>;
@@ -47,7 +47,7 @@ export function inUniverse<T>(next: Universe, budget: Budget, work: () => T): T 
 }
 
 /** A set, as an array of distinct elements that are comparable with each other. */
-export class List {
+export class SmallSet {
   declare readonly items: readonly Value[];
   declare readonly size: number;
   sorted: readonly Value[] | undefined;
@@ -61,7 +61,7 @@ export class List {
 }
 
 /** A set, as the domain of a table. The table's values mean nothing to it. */
-export class Keys {
+export class TableDomain {
   declare readonly version: Version<Value>;
   declare readonly size: number;
   sorted: readonly Value[] | undefined;
@@ -113,11 +113,11 @@ export const sharedSet = (id: number, has: Lazy['has']): Lazy =>
 /** A domain other than `1..n`, sorted. Equal domains have the same `id`. */
 export interface Shape {
   readonly id: number | string;
-  readonly domain: List;
+  readonly domain: SmallSet;
 }
 
 /** A record, or another function on a few scalars. Only the result of `canonical` may have other arguments. */
-export class Fields {
+export class SmallFunction {
   declare readonly shape: Shape;
   declare readonly items: readonly Value[];
   declare readonly size: number;
@@ -146,7 +146,7 @@ export class Sequence {
   }
 
   get items(): Value[] {
-    charge(this.size >> 2);
+    chargeFor('plainElements', this.size);
     return this.buffer.slice(this.start, this.start + this.size);
   }
 }
@@ -154,12 +154,12 @@ export class Sequence {
 export const tuple = (items: Value[]): Sequence => new Sequence(items, 0, items.length);
 
 export const isSet = (value: unknown): value is SetValue =>
-  value instanceof List || value instanceof Keys || value instanceof Interval;
+  value instanceof SmallSet || value instanceof TableDomain || value instanceof Interval;
 export const isFunction = (value: unknown): value is FunctionValue =>
-  value instanceof Fields || value instanceof Sequence || value instanceof Version;
+  value instanceof SmallFunction || value instanceof Sequence || value instanceof Version;
 /** Model values come first in a domain, and nothing else is comparable with a string. */
 export const isRecord = (f: FunctionValue): boolean =>
-  f instanceof Fields && typeof f.shape.domain.items[0] === 'string';
+  f instanceof SmallFunction && typeof f.shape.domain.items[0] === 'string';
 export const isLazy = (value: Operand): boolean =>
   value instanceof Lazy || (value instanceof Interval && value.isLazy);
 export const isLarge = (value: Operand): boolean =>
@@ -186,9 +186,9 @@ export const enumerated = (set: Operand): SetValue => concrete(asSet(set)) as Se
 
 /** In no particular order. The array never changes. */
 export function elements(value: Operand): readonly Value[] {
-  const set = value instanceof List ? value : enumerated(value);
+  const set = value instanceof SmallSet ? value : enumerated(value);
   charge(set.size);
-  if (set instanceof List) return set.sorted ?? set.items;
+  if (set instanceof SmallSet) return set.sorted ?? set.items;
   if (set instanceof Interval) return (set.sorted ??= integersFrom(set.low, set.size));
   if (set.sorted !== undefined) return set.sorted;
   const table = set.version.own();
@@ -199,6 +199,6 @@ export function elements(value: Operand): readonly Value[] {
 
 export function domain(value: Operand): SetValue {
   const f = asFunction(value);
-  if (f instanceof Fields) return f.shape.domain;
-  return f instanceof Sequence || f.isSequence ? new Interval(1, f.size, false) : new Keys(f);
+  if (f instanceof SmallFunction) return f.shape.domain;
+  return f instanceof Sequence || f.isSequence ? new Interval(1, f.size, false) : new TableDomain(f);
 }

@@ -1,5 +1,11 @@
 // A persistent hash map by rerooting: Baker, "Shallow binding makes functional arrays fast", 1991.
-import { charge } from './budget.js';
+import { chargeFor } from './budget.js';
+
+/** A table is copied after this many updates for each of its entries, plus `minWear`. */
+const wearPerEntry = 8;
+const minWear = 2000;
+/** In versions. A longer reroot counts as wear. */
+const maxShortReroot = 4;
 
 /** Equal values have the same key. A scalar is its own key, unless it starts like the text of a compound value. */
 export type Key = number | boolean | string | symbol;
@@ -47,7 +53,7 @@ export class Table<V> {
   /** A copy, once the work on this table has paid for one. That bounds the versions which an old one keeps alive. */
   renewed(work: number): Table<V> {
     this.wear += work;
-    if (this.wear < 8 * this.values.size + 2000) return this;
+    if (this.wear < wearPerEntry * this.values.size + minWear) return this;
     this.wear = 0;
     this.notes = undefined;
     return new Table(this.type, this);
@@ -117,7 +123,7 @@ function passTable<V>(from: Version<V>, to: Version<V>, key: Key, argument: V, v
 export function pathFrom<V>(version: Version<V>): Version<V>[] {
   const path: Version<V>[] = [];
   for (let step = version; step.next !== undefined; step = step.next) path.push(step);
-  charge(path.length >> 3);
+  chargeFor('versions', path.length);
   return path;
 }
 
@@ -129,7 +135,7 @@ export function tableOf<V>(version: Version<V>): Table<V> {
 function reroot<V>(version: Version<V>): Table<V> {
   const path = pathFrom(version);
   const shared = path.at(-1)?.next?.table as Table<V>;
-  const table = path.length > 4 ? shared.renewed(path.length) : shared;
+  const table = path.length > maxShortReroot ? shared.renewed(path.length) : shared;
   for (let step = path.pop(); step !== undefined; step = path.pop()) {
     const key = step.key as Key;
     if (table !== shared) table.write(key, step.argument as V, step.value);
