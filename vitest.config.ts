@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { affectedTests } from './tools/dev/setup/vitest/affected.js';
 import { areaOf, areasOfMode } from './tools/dev/setup/vitest/areas.js';
 import { loadFromBuild, loadFromSource } from './tools/dev/setup/vitest/source-or-build.js';
-import { findTestFiles, type Tier, tierOf } from './tools/dev/setup/vitest/test-files.js';
+import { findTestFiles, namedTiers, type Tier, tierOf } from './tools/dev/setup/vitest/test-files.js';
 
 const root = import.meta.dirname.replaceAll(sep, '/');
 const support = (...names: string[]): string[] => names.map((name) => `./tools/dev/setup/vitest/${name}`);
@@ -13,8 +13,9 @@ const support = (...names: string[]): string[] => names.map((name) => `./tools/d
 // npm and pnpm export their configuration to scripts, which would change the behaviour of npm and pnpm processes spawned by tests.
 for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
 
-/** `--mode long:checker,prover` is `long`, for two areas. Without a mode, a long file runs only if it is named. */
+/** `--mode long:checker,prover` is `long`, for two areas. Without a mode, a long file runs only if it or a directory of it is named. */
 const tiersOfMode: Readonly<Record<string, readonly Tier[]>> = {
+  quick: ['quick'],
   gate: ['long'],
   long: ['long', 'full'],
   trial: ['trial'],
@@ -100,7 +101,7 @@ const projects = [
 ];
 
 export default defineConfig(({ mode }) => {
-  const tiers = tiersOfMode[mode.replace(/^long:.*/, 'long')] ?? ['quick', ...process.argv.map(tierOf)];
+  const tiers = tiersOfMode[mode.replace(/^long:.*/, 'long')] ?? ['quick', ...namedTiers(root, process.argv)];
   const areas = areasOfMode(mode);
   const isInMode = (file: string): boolean => tiers.includes(tierOf(file)) && areas.includes(areaOf(file));
   const runsLongTests = tiers.some((tier) => tier !== 'quick');

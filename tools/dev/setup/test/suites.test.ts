@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageDirs } from '../packages.mjs';
-import { tierOf } from '../vitest/test-files.js';
+import { namedTiers, tierOf } from '../vitest/test-files.js';
 import { moduleTags } from './module-tags.js';
 import { repositoryFiles } from './repository-files.js';
 import { bin, root, run } from './run.js';
@@ -12,6 +12,16 @@ const testFiles = repositoryFiles(/^(?:packages|tools)\/(?:[^/]+\/){1,2}(?:src|t
 const isQuick = (file: string): boolean => tierOf(file) === 'quick';
 const packagesWithout = (files: readonly string[]): readonly string[] =>
   packageDirs(root).filter((dir) => !files.some((file) => file.startsWith(`${dir}/`)));
+
+it.each([
+  ['packages/checker/compiler/test/library', true],
+  ['./packages/checker/compiler/test/differential/', true],
+  ['packages/paxos/src/any.long.test.ts', true],
+  ['packages/checker/compiler/test/lib', false],
+  ['run', false],
+])('naming %s selects long tests: %s', (arg, isSelected) => {
+  expect(namedTiers(root, ['--root', '.', arg]).includes('long')).toBe(isSelected);
+});
 
 it('every package has quick tests', () => {
   expect(packagesWithout(testFiles.filter(isQuick))).toEqual([]);
