@@ -33,9 +33,10 @@ export function defineTheme(app: Application, pages: readonly Page[]): void {
     class extends DefaultTheme {
       override buildNavigation(project: ProjectReflection): NavigationElement[] {
         return [
+          { text: 'Take the course', path: 'docs/learn/index.html' },
+          { text: 'Open the web UI', path: webUiUrl },
           ...manualNavigation(pages),
           { text: 'API reference', path: apiUrl, children: super.buildNavigation(project) },
-          { text: 'Open the web UI', path: webUiUrl },
         ];
       }
     },
