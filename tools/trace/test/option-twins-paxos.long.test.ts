@@ -1,0 +1,77 @@
+// The twins of option-twins.long.test.ts for the commands that check only the bundled specifications.
+// @module-tag tlc
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { openProject } from '@synod/models/internal';
+import type { Input } from '@synod/roles';
+import { type Protocol, productionProtocol } from '@synod/simulator';
+import { temporaryDir } from '@synod/testing';
+import { findTlc } from '@synod/tlc';
+import { expect, it, vi } from 'vitest';
+import { simulateCommand } from '../src/paxos/simulate/handler.js';
+import type { SimulateOptions } from '../src/paxos/simulate/options.js';
+import { exitCodeOf } from '../src/terminal/conclusion.js';
+import { synod, withProject } from './synod.js';
+
+const hasTlc = await findTlc({ offline: true }).then(Boolean, () => false);
+
+const withoutVote = (input: Input): Input =>
+  input.type === 'message' && input.message.type === '1b'
+    ? { ...input, message: { ...input.message, mbal: -1, mval: undefined } }
+    : input;
+
+/** Its proposers ignore the votes in 1b messages. No flag selects a protocol, so the test calls the handler. */
+const faulty: Protocol = {
+  ...productionProtocol,
+  node(id, cluster) {
+    const role = productionProtocol.node(id, cluster);
+    return { ...role, step: (state, input) => role.step(state, withoutVote(input)) };
+  },
+};
+
+// Shrinking a failure is slow, so the options share a test.
+it('synod simulate --learning, --mapping, --shard and --deny', async () => {
+  vi.spyOn(console, 'log').mockReturnValue();
+  const save = join(temporaryDir(), 'failing.ndjson');
+  const all: SimulateOptions = {
+    seeds: '1..20',
+    faults: 'all',
+    learning: 'set',
+    mapping: true,
+    shard: { index: 1, count: 2 },
+    deny: ['vacuous'],
+    color: false,
+    workers: 1,
+    save,
+  };
+  const run = async (protocol: Protocol) =>
+    exitCodeOf(await simulateCommand(() => openProject(undefined), all, protocol));
+  expect([await run(productionProtocol), await run(faulty)]).toEqual([0, 1]);
+});
+
+function edit(file: string, from: string | RegExp, to: string): void {
+  writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+}
+
+it('synod live --deny', () =>
+  withProject(async (project) => {
+    const run = () => synod(['--project', project, 'live', 'MCConsensusLive', '--deny', 'needs-search']);
+    expect(await run()).toMatchObject({ status: 0 });
+    edit(join(project, 'specs/MCConsensusLive.cfg'), /$/, '\nINVARIANT Inv');
+    expect(await run()).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('not allow needs-search'),
+    });
+  }));
+
+// `.ci/run` has the passing twin of `--tlc`.
+it.skipIf(!hasTlc)('synod certificate --write, --tlc and --deny', { timeout: 240_000 }, () =>
+  withProject(async (project) => {
+    const run = (...flags: readonly string[]) =>
+      synod(['--project', project, 'certificate', 'MCConsensus', ...flags]);
+    expect(await run('--write', '--deny', 'vacuous')).toMatchObject({ status: 0 });
+
+    edit(join(project, 'traces/tlc/MCConsensus/certificate.json'), /("digest": ?")\w{8}/, '$1deadbeef');
+    expect(await run('--tlc')).toMatchObject({ status: 1, stdout: expect.stringContaining('TLC found') });
+  }),
+);
