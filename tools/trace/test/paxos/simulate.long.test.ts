@@ -54,13 +54,14 @@ function stableFields(text: string): unknown {
 
 describe('synod simulate', { timeout: 120_000 }, () => {
   it('gives the same result with one thread and with two', async () => {
-    const args = ['simulate', '--seeds', '1..50', '--model', 'MCPaxosTiny', '--coverage', '--json'];
+    // A second thread starts only for more than 50 seeds.
+    const args = ['simulate', '--seeds', '1..60', '--model', 'MCPaxosTiny', '--coverage', '--json'];
     const [one, two] = await Promise.all(['1', '2'].map((workers) => synod([...args, '--workers', workers])));
     expect(one?.stderr).toBe('');
     expect([one?.status, two?.status]).toEqual([0, 0]);
     const result = stableFields(one?.stdout ?? '');
     expect(stableFields(two?.stdout ?? '')).toEqual(result);
-    expect(result).toMatchObject({ verdict: 'conforms', tally: { runs: 50 }, model: 'MCPaxosTiny' });
+    expect(result).toMatchObject({ verdict: 'conforms', tally: { runs: 60 }, model: 'MCPaxosTiny' });
     const { coverage } = result as { readonly coverage: { readonly states: { readonly taken: number } } };
     expect(coverage.states.taken).toBeGreaterThan(200);
   });
