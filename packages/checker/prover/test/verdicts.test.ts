@@ -257,3 +257,23 @@ test('a behaviour that another temporal premise may exclude is no counterexample
   expect(await run([raw`Spec /\ <>[](x = 0) => [](x <= 2)`])).toMatchObject({ verdict: 'unknown' });
   expect(await run([raw`Spec /\ WF_x(Next) => [](x <= 2)`])).toMatchObject({ verdict: 'failed' });
 });
+
+describe('side conditions', () => {
+  test('[](P => []Q) needs a step that preserves one of them, and not only one step from P to Q', async () => {
+    expect((await run(['Spec => [](x = 3 => [](x = 3))'])).outcomes).toEqual(['proved']);
+    expect((await run([raw`Spec => [](x = 1 => [](x \in {1, 2}))`])).outcomes).toEqual(['unknown']);
+  });
+
+  test('a variable that Init does not assign can have any value', async () => {
+    const definitions = raw`VARIABLES x, y
+Init == x = 0
+Spec == Init /\ [][UNCHANGED <<x, y>>]_<<x, y>>`;
+    expect((await run(['Spec => [](x = 0)'], { definitions })).outcomes).toEqual(['proved']);
+    expect((await run([raw`Spec => [](x = 0 /\ y = 0)`], { definitions })).outcomes).not.toEqual(['proved']);
+  });
+
+  test('a premise under a quantifier can give a variable its value', async () => {
+    expect((await run([raw`\A k \in 0..2 : x = k => x + 1 <= 3`])).outcomes).toEqual(['proved']);
+    expect((await run([raw`\A k \in 0..3 : x = k => x + 1 <= 3`])).outcomes).toEqual(['failed']);
+  });
+});

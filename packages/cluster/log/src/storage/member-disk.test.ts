@@ -3,6 +3,7 @@ import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { expect, test } from 'vitest';
 import { inspectLogs } from './inspect.js';
 import { openMemberDisk } from './member-disk.js';
+import { listLogFiles } from './recover.js';
 
 const large = new Uint8Array(9 * 1024 ** 2).fill(7);
 const cluster = clusterOf(['a1'], { name: 'log' });
@@ -75,4 +76,13 @@ test('a crash while earlier logs are removed leaves nothing that looks corrupt',
     expect([steps, damage.map(({ message }) => message)]).toEqual([steps, []]);
     expect(logs.at(-1)).toMatchObject({ configuration: 3, snapshot: { slot: 2 } });
   }
+});
+
+test('a member that joins a later configuration leaves a marker where an old release would start a new log', async () => {
+  const disk = memoryDisk();
+  const configuration = { number: 2, identity: 'c', members: { a1: { address: '', disk: 'd' } } };
+  const first = { beginning: { configuration, index: 2 }, identity: 'd', acquaintances: [] };
+  await (await openMemberDisk('data', 'a1', 'log', disk).open(2, cluster, first)).close();
+  const { segments } = await listLogFiles({ disk, folder: 'data' });
+  expect(segments).toEqual([1]);
 });
