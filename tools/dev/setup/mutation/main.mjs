@@ -38,7 +38,7 @@ async function vitest(name, args, env, limitMs) {
   const ended = await once(child, 'exit', { signal: AbortSignal.timeout(limitMs) }).catch(() => undefined);
   try {
     // A mutant can leave servers running.
-    process.kill(-child.pid, 'SIGKILL');
+    process.kill(-Number(child.pid), 'SIGKILL');
   } catch {
     // The whole group has exited.
   }
