@@ -77,6 +77,13 @@ Reset == ~open /\ open' = TRUE /\ count' = [g \in Gate |-> 0]`);
   expect(grade).toMatchObject({ verdict: 'failed', line });
 });
 
+it('gives the line of a syntax error that only the JavaScript engine finds', async () => {
+  const exercise = findExercise('learner');
+  assert(exercise?.grader);
+  const grade = await gradeWith(exercise.grader, exercise, { 'learner.ts': 'const a = 1;\n\nconst a = 2;' });
+  expect(grade).toMatchObject({ verdict: 'failed', line: 3 });
+});
+
 it('every exercise has hints, tested answers and a mention in its chapter', () => {
   expect(Object.keys(answers)).toEqual(exercises.map(({ name }) => name));
   for (const { hints, number, page, title } of exercises) {

@@ -17,6 +17,14 @@ export function frozen<T>(value: T): T {
   return value;
 }
 
+/** Unlike `new Function`, this adds no line before the code. Only Node's `vm` gives the line of a syntax error. */
+function evaluate(code: string, filename: string): unknown {
+  if ('process' in globalThis)
+    return process.getBuiltinModule('node:vm').runInThisContext(code, { filename });
+  // oxlint-disable-next-line no-eval
+  return globalThis.eval(`${code}\n//# sourceURL=${filename}`);
+}
+
 /** A learner's module. */
 export class Program {
   readonly printed: string[];
@@ -47,11 +55,9 @@ export class Program {
         transforms: ['typescript', 'imports'],
         disableESTransforms: true,
       });
-      // Unlike `new Function`, this adds no line before the code.
-      // oxlint-disable-next-line no-eval
-      const body = globalThis.eval(
-        `(function (exports, require, console) {${code}\n})\n//# sourceURL=${file}`,
-      ) as (...args: readonly unknown[]) => void;
+      const body = evaluate(`(function (exports, require, console) {${code}\n})`, file) as (
+        ...args: readonly unknown[]
+      ) => void;
       return (exports: object) => body(exports, (name: string) => this.#import(name), console);
     });
     this.restart();
