@@ -80,6 +80,7 @@ runs:
         # GitHub documents workflow commands only for standard output.
         exec 2>&1
         synod=$RUNNER_TEMP/synod/node_modules/.bin/synod
+        if [[ $PACKAGE && $("$synod" validate --help) != *--no-models* ]]; then exec bash "$GITHUB_ACTION_PATH/.github/action-before-1.6.sh"; fi
         # xargs reads quotes, but neither expands nor runs anything.
         words=$(xargs printf '=%s\n' <<< "$args") || fail "args has an unmatched quote"
         common=() paths=() options=() status=0
@@ -96,13 +97,6 @@ runs:
         for name in together per_directory strict invariants; do
           case ${!name} in true) options+=("--${name/_/-}") ;; false) ;; *) fail "${name/_/-} must be true or false, not ${!name}" ;; esac
         done
-        # The input package may name a release before 1.6.0, which needs a command for each.
-        if [[ $PACKAGE && $("$synod" validate --help) != *--no-models* ]]; then
-          mkdir -p -- "$report"
-          [[ -z $paths ]] || "$synod" check "${common[@]}" "--junit=$report/models.xml" "--html=$report/models.html" -- "${paths[@]}" || status=$?
-          "$synod" validate "${common[@]}" "${options[@]}" -- $traces
-          exit $status
-        fi
         [[ $paths ]] || exec "$synod" validate "${common[@]}" "${options[@]}" --no-models -- $traces
         "$synod" validate "${common[@]}" "${options[@]}" "${paths[@]/#/--models=}" -- $traces || status=$?
         for type in xml html; do cp -- "$report/report.$type" "$report/models.$type" || status=2; done

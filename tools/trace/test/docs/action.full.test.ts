@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -20,7 +20,8 @@ function run(files: Texts, inputs: Texts, synod: string): Outcome {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text, { mode: 0o755 });
   }
-  const job = { dir: join(dir, 'repository'), env: { RUNNER_TEMP: join(dir, 'runner') }, inputs };
+  const env = { RUNNER_TEMP: join(dir, 'runner'), GITHUB_ACTION_PATH: root };
+  const job = { dir: join(dir, 'repository'), env, inputs };
   return runAction(join(root, 'action.yml'), { ...job, skippedStep: 'Install synod' });
 }
 
@@ -75,10 +76,16 @@ describe('the traces and models inputs', () => {
     );
   });
 
-  it('runs a command for each if the package is an older release', () => {
-    const { output } = run(files, { models: 'm', traces: 't', package: 'old.tgz' }, 'echo "$@"');
-    expect(output).toMatch(/^check .*models.html -- .\/m\nvalidate .*--invariants -- t\n$/);
-  });
+  it.each([
+    [{}, /^check .* -- .\/m .\/t\n/],
+    [{ strict: 'false' }, /^check .*models.html -- .\/m\nvalidate .*--library=m --invariants -- .\/t\n$/],
+  ])(
+    'lets the traces of an older package find their module among the models, with %j',
+    (inputs, commands) => {
+      const { output } = run(files, { models: 'm', traces: 't', package: 'old.tgz', ...inputs }, 'echo "$@"');
+      expect(output).toMatch(commands);
+    },
+  );
 
   it('uses no other action, which a repository may have to pin', () => {
     expect(run(files, { models: 'm' }, 'true').skipped).toEqual([]);
@@ -150,7 +157,7 @@ NeverNegative == n >= 0
     const record = `${synod} simulate --log --seeds 1 --workers 1 --record runs >&2`;
     const outcome = run(
       { 'runs/.keep': '' },
-      { traces: 'runs', strict: 'false' },
+      { traces: 'runs/*.ndjson', deny: 'all' },
       `${record} && exec ${synod} "$@"`,
     );
     expect(outcome).toMatchObject({
@@ -206,6 +213,7 @@ it('builds once per job', () => {
     '#!/bin/sh\necho >> installs; bin=$3/node_modules/.bin; mkdir -p $bin; echo : > $bin/synod; chmod +x $bin/synod';
   writeFileSync(join(dir, 'npm'), npm, { mode: 0o755 });
   mkdirSync(join(dir, 'action'));
+  symlinkSync(join(root, '.github'), join(dir, 'action/.github'));
   const use = (job: string, source: string, inputs: Texts = {}): number => {
     writeFileSync(join(dir, 'action/source'), source);
     const env = {
