@@ -19,8 +19,8 @@ export interface CommandModels {
     readonly cfg: string;
     /** The module and all that it extends, directly or not. */
     readonly extended: readonly string[];
-    /** A model that expects a violation allows a bug, so it is no trace's model unless it is the default. */
-    readonly mustFail: boolean;
+    /** Whether it fits a trace only as its default: it is excluded, or it expects a violation and so allows a bug. */
+    readonly fitsOnlyAsDefault: boolean;
   }[];
   /** Where to look for a module that no model fits. */
   readonly moduleDirs?: readonly string[];
@@ -28,7 +28,7 @@ export interface CommandModels {
 
 /** What the command line adds to a validation. None of its functions affects the verdict. */
 export interface ValidationHost extends ModelCatalogue, CommandModels {
-  /** Whether `invariants` applies only to traces that have a cfg file. For the others, they are listed as not checked. */
+  /** Whether `invariants` applies only to traces that have a cfg file. The report of the others says so. */
   readonly excusesMissingCfg?: boolean;
   /** Called with the trace files, before they are read. */
   readonly beforeReading?: (files: readonly string[]) => void;

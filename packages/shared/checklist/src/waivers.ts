@@ -37,7 +37,7 @@ export const waivers = {
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
   /**
    * `validate`, `coverage`, `drive`: The model is a state graph or a TypeScript specification, without a TLA+ module and a
-   * cfg file, or the trace is of the replicated log. Pass `--spec` and `--cfg`.
+   * cfg file. Pass `--spec` and `--cfg`.
    */
   'no-module': 'requires the TLA+ module and its cfg file (--spec, --cfg)',
   /**

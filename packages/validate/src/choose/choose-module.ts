@@ -1,6 +1,6 @@
 // The one place that decides what the name in a trace's header means: a model of the user's, or a bundled module.
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, extname, join } from 'node:path';
 import { folderOf, type Project } from '@synod/models/internal';
 import { getOrCreate, type Model, type TraceHeader } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
@@ -63,7 +63,11 @@ async function decide(
 ): Promise<Decision> {
   const models = findModels(name, dir, context);
   const own = models.length > 1 ? ambiguity(name, models) : models[0];
-  const project = await once(['project'], context.host.openProject);
+  // A bundle may lack Synod's own specifications. A trace that needs them then gets that error as its reason.
+  const project = await once(['project'], context.host.openProject).catch((error: unknown) => {
+    if (asInputError(error).code !== 'no-project') throw error;
+  });
+  if (project === undefined) return { own, wins: isModel && own !== undefined };
   const textsOf = (roots: readonly string[]) => once(['texts', roots], () => bundledTexts(roots, project));
   if (textsOf([name]).size === 0) return { own, wins: isModel && own !== undefined };
   const { engine = 'spec', ballots } = context.options;
@@ -81,7 +85,7 @@ async function decide(
   if (own === undefined || file === undefined) {
     const loose = firstEdited([name, ...(engineModules.get(name) ?? [])], [...dirs, dir]);
     if (loose !== undefined) return { own, ...edited(loose, `you have no model of ${name} that uses it`) };
-    const cfg = models.find((model) => model.cfg !== undefined)?.cfg;
+    const cfg = models.find((model) => model.cfg !== undefined && !isBundledModel(model, project))?.cfg;
     const reason = `your ${name}.tla is a copy of the bundled one, so the trace did not use this model. To use it, pass --spec and --cfg`;
     return { own, passedOver: cfg === undefined ? undefined : { file: cfg, reason } };
   }
@@ -130,6 +134,14 @@ function differs(file: string, text: string): boolean {
   } catch {
     return true;
   }
+}
+
+function isBundledModel(model: OwnModel, project: Project): boolean {
+  const entry = project.models.find(({ name }) => `${name}.tla` === basename(model.spec));
+  return [model.spec, cfgOf(model)].every((file) => {
+    const bundled = entry && join(folderOf(project, entry), `${entry.name}${extname(file)}`);
+    return bundled !== undefined && existsSync(bundled) && !differs(file, textOf(bundled));
+  });
 }
 
 /** The bundled modules among these and those that they use, by name. */

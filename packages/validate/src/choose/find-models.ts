@@ -51,6 +51,6 @@ export function findModels(name: string, dir: string, context: ValidationContext
     });
   const [only, other] = defaults.map(pathsOf);
   const preferred = fitting(models).filter((model) => other === undefined && pathsOf(model) === only);
-  const correct = fitting(models.filter(({ mustFail }) => !mustFail));
+  const correct = fitting(models.filter(({ fitsOnlyAsDefault }) => !fitsOnlyAsDefault));
   return [preferred.slice(0, 1), correct].find(({ length }) => length > 0) ?? defaults;
 }

@@ -9,14 +9,8 @@ export function isGraphWithoutCfg({ graph, spec, cfg }: Settings): boolean {
   return spec === undefined || (cfg === undefined && tryStat(graph)?.isDirectory() !== true);
 }
 
-/** The search lists this by itself, and the window engine does not. */
+/** The window engine cannot be given a cfg file, so this is a warning: a denied waiver would have no remedy. */
 export function withoutInvariants(report: TraceReport): TraceReport {
-  const check = {
-    kind: 'cfg',
-    name: 'the invariants and properties',
-    status: 'waived',
-    waiver: 'no-module',
-    reason: 'they require the TLA+ module and its cfg file (--spec, --cfg)',
-  } as const;
-  return { ...report, unchecked: [...(report.unchecked ?? []), check] };
+  const warning = 'invariants were not checked, because a trace of the replicated log has no cfg file';
+  return { ...report, warnings: [...report.warnings, warning] };
 }

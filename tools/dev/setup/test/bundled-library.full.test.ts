@@ -107,6 +107,23 @@ it("a user's bundle for Node includes the libraries that load on first use", slo
   });
 });
 
+it(
+  'a bundle without the specifications cannot decide a trace of Paxos, and does not throw',
+  slow,
+  async () => {
+    const program = `import { validateTraces } from 'synod/validate';
+    console.log((await validateTraces([${JSON.stringify(join(root, 'traces/executions/paxos.ndjson'))}])).verdict);`;
+    expect(await node(program)).toBe('conforms\n');
+    const dir = temporaryDir();
+    const options = { bundle: true, format: 'esm', platform: 'node', outfile: join(dir, 'bundle.mjs') };
+    buildSync({ ...options, stdin: { contents: program, resolveDir: project } });
+    expect(await runWithEmptyHome(process.execPath, [options.outfile], dir)).toEqual({
+      status: 0,
+      output: 'could not tell\n',
+    });
+  },
+);
+
 it("assertSchedules names the user's line, and not one of its own", slow, async () => {
   const output = await node(`import { assertSchedules } from 'synod';
     const scenario = ({ spawn }) => spawn('reader', () => fs.readFile('package.json'));

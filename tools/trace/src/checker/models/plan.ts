@@ -155,20 +155,27 @@ const kept = (files: readonly Found[]): readonly string[] =>
 /** Only reading a trace shows which module it names, so each job has all the models to choose from. */
 function traceJobs(
   { ownTraces = [], project, spec, specCfg, isSplit }: CheckRequest,
-  { modules, cfgs, traces, extensions }: Files,
+  { modules, cfgs, traces, excludesOwnTraces, extensions }: Files,
   ofModels: readonly Job[],
 ): readonly Job[] {
   const failing = new Set(cfgs.flatMap(({ file, hasExpectation }) => (hasExpectation ? file : [])));
-  const models = ofModels
-    .flatMap((job) => (job.type === 'model' ? job.model : []))
-    .map(({ cfg, module }) => ({
-      cfg,
-      module,
-      mustFail: failing.has(cfg),
-      extended: (extensions.get(resolve(module)) ?? []).map((file) => relative('.', file)),
-    }));
+  const checked = ofModels.flatMap((job) => (job.type === 'model' ? job.model : []));
+  // Excluding `NAME.cfg` skips its search. It must not move the traces to another model, which may allow more.
+  const skipped = cfgs
+    .filter(isMeant)
+    .flatMap(({ file: cfg, module, isExcluded }) =>
+      isExcluded && typeof module === 'string' && resolve(cfg) === resolve(defaultCfg(module))
+        ? { cfg, module }
+        : [],
+    );
+  const models = [...checked, ...skipped].map(({ cfg, module }, index) => ({
+    cfg,
+    module,
+    fitsOnlyAsDefault: failing.has(cfg) || index >= checked.length,
+    extended: (extensions.get(resolve(module)) ?? []).map((file) => relative('.', file)),
+  }));
   const moduleDirs = distinctPaths(
-    [...models.map(({ module }) => module), ...kept(modules)].map((file) => dirname(file)),
+    [...checked.map(({ module }) => module), ...kept(modules)].map((file) => dirname(file)),
   );
   // `--spec` alone means its own cfg file, which must not replace the one that was named.
   const ofSpec = models.filter(
@@ -177,7 +184,9 @@ function traceJobs(
   const isUnnamed = ofSpec.every(({ cfg }) => resolve(cfg) !== resolve(defaultCfg(spec ?? '')));
   if (isSplit === true && specCfg === undefined && ofSpec.length > 0 && isUnnamed)
     throw usageError(`${defaultCfg(spec ?? '')} is not among the models: add --cfg, or remove --spec`);
-  return [kept(traces), ownTraces]
+  // As among the models, all traces may be excluded. With `--spec`, that is an error of `validate`.
+  const isSkipped = excludesOwnTraces && checked.length > 0 && spec === undefined;
+  return [kept(traces), isSkipped ? [] : ownTraces]
     .map((paths) => ({
       type: 'traces' as const,
       traces: paths,

@@ -69,6 +69,8 @@ export interface Files {
   readonly modules: readonly Found[];
   readonly cfgs: readonly FoundCfg[];
   readonly traces: readonly Found[];
+  /** Whether every trace that has options of its own is excluded. If so, they are in `traces`. */
+  readonly excludesOwnTraces: boolean;
   /** Files without Synod's header that might have been meant as traces. */
   readonly logs: readonly Found[];
   readonly missing: readonly string[];
@@ -139,11 +141,11 @@ export async function findFiles(request: CheckRequest): Promise<Files> {
     (root) => typeof root === 'string',
   );
   const selections = await Promise.all(tracesOnly === undefined ? listings.map(tracesOf) : []);
-  const taken = new Set(
-    expandPatterns(ownTraces)
-      .flatMap(listFiles)
-      .map(({ file }) => resolve(file)),
-  );
+  const own = expandPatterns(ownTraces)
+    .flatMap(listFiles)
+    .map(({ file }) => found(file, 'contained'));
+  const taken = new Set(own.map(({ file }) => resolve(file)));
+  const excludesOwnTraces = own.length > 0 && own.every((trace) => trace.isExcluded);
   const others = (kind: 'traces' | 'logs'): readonly Found[] =>
     distinct(selections.flatMap((selection) => selection[kind])).filter(
       ({ file }) => !taken.has(resolve(file)),
@@ -151,7 +153,8 @@ export async function findFiles(request: CheckRequest): Promise<Files> {
   return {
     modules,
     cfgs,
-    traces: others('traces'),
+    traces: [...others('traces'), ...(excludesOwnTraces ? own : [])],
+    excludesOwnTraces,
     logs: others('logs'),
     missing: paths.filter((path) => !existsSync(path)),
     empty: paths.filter((path, i) => isDirectory(path) && !isExcluded(path) && isEmpty(listings[i])),

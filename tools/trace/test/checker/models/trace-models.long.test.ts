@@ -65,6 +65,7 @@ const shared = {
 };
 const bundled = (file) => readFileSync(join(root, 'specs', file), 'utf8');
 const buggy = { 'specs/HallBug.cfg': `\\* synod: expect Few\n${seats(3)} INVARIANT Few` };
+const strictDefault = { 'specs/Hall.cfg': seats(1) };
 const causalMap = {
   'split.json': JSON.stringify({
     map: 1,
@@ -80,6 +81,12 @@ const copied = {
   'copy/MC.cfg': 'CONSTANT Value = {"a"} INIT Init NEXT Next CHECK_DEADLOCK FALSE',
   'copy/run.ndjson': lines({ trace: 1, spec: 'Consensus', constants: { Value: ['a'] } }, { action: 'Next' }),
 };
+const copiedModel = {
+  'copy/run.ndjson': lines({ trace: 1, spec: 'Consensus', model: 'MCConsensus' }, { action: 'Next' }),
+  ...Object.fromEntries(
+    ['Consensus.tla', 'MCConsensus.tla', 'MCConsensus.cfg'].map((file) => [`copy/${file}`, bundled(file)]),
+  ),
+};
 const paxos = lines(
   { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: ['a'] } },
   { action: 'Promise', params: ['a', 1] },
@@ -89,8 +96,21 @@ it.each([
   ['check specs/HallOne.cfg traces', 1, 'with specs/HallOne.cfg'],
   ['check specs/HallTwo.cfg traces', 0, 'with specs/HallTwo.cfg'],
   ['check specs traces', 0, 'with specs/Hall.cfg'],
-  ['check specs traces --exclude Hall.cfg --exclude HallTwo.cfg', 1, 'with specs/HallOne.cfg'],
-  ['check specs/HallBug.cfg traces', 1, 'with specs/Hall.cfg', { ...buggy, 'specs/Hall.cfg': seats(1) }],
+  ['check specs traces --exclude Hall.cfg --exclude HallTwo.cfg', 0, 'with specs/Hall.cfg'],
+  ['check specs traces --exclude Hall.cfg --exclude HallOne.cfg', 1, 'with specs/Hall.cfg', strictDefault],
+  ['check specs traces --exclude Hall.cfg', 1, 'with specs/Hall.cfg', strictDefault],
+  ['validate traces --models specs/HallOne.cfg --exclude traces', 0, 'excluded: 1 file'],
+  ['validate traces --models specs --spec specs/Hall.tla --exclude traces', 2, 'leaves no trace'],
+  ['validate traces --no-models --exclude traces', 2, 'leaves no trace'],
+  [
+    'check specs/*.tla traces --exclude Hall.cfg --exclude HallOne.cfg',
+    1,
+    'with specs/Hall.cfg',
+    strictDefault,
+  ],
+  ['check specs/*.tla traces --exclude Hall.cfg --exclude HallTwo.cfg', 0, 'with specs/Hall.cfg'],
+  ['validate traces --models specs --exclude Hall.cfg', 1, 'with specs/Hall.cfg', strictDefault],
+  ['check specs/HallBug.cfg traces', 1, 'with specs/Hall.cfg', { ...buggy, ...strictDefault }],
   ['check specs/HallBug.cfg specs/HallTwo.cfg traces', 0, 'with specs/HallTwo.cfg', buggy],
   [
     'check specs/HallTwo.cfg traces/run.ndjson',
@@ -105,6 +125,13 @@ it.each([
   ['check specs {traces,missing}/*.ndjson', 2, 'missing/: no such file'],
   ['check specs/HallOne.cfg split --map split.json --deny suspicious', 2, 'pass --together', causalMap],
   ['check copy/MC.cfg copy/run.ndjson --deny left-out', 2, 'not checked: copy/MC.cfg', copied],
+  ['check copy --deny left-out', 0, '2 passed', copiedModel],
+  [
+    'check copy --deny left-out',
+    2,
+    'not checked: copy/MCConsensus.cfg',
+    { ...copiedModel, 'copy/MCConsensus.cfg': `${bundled('MCConsensus.cfg')}\nCHECK_DEADLOCK FALSE` },
+  ],
   ['check copy/run.ndjson --deny left-out', 0, 'in TypeScript', copied],
   [
     'check specs/HallOne.cfg specs/HallTwo.cfg traces',
