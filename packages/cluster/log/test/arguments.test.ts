@@ -16,6 +16,14 @@ test.each([
   await expect(writeChunks({ discard() {} } as never, [value as never])).rejects.toMatchObject(error);
 });
 
+test('the channel of a custom transport may be sealed', async () => {
+  const transport = memoryNetwork(['a1']).transport('a1');
+  Object.seal(transport.channel);
+  const log = await openLog({ id: 'a1', members: ['a1'], transport });
+  onTestFinished(() => log.stop());
+  await expect(log.propose(Uint8Array.of(1))).resolves.toBe(1);
+});
+
 test('metrics get every refusal count as a number, also from a custom transport', () => {
   const { statistics } = memoryNetwork(['a1']).transport('a1');
   const { tls: _, certificate: __, ...refused } = statistics.refused;

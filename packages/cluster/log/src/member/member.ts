@@ -93,7 +93,8 @@ function startTicker(
   const { id } = context.options;
   const updateEligibility = trackEligibility(context, components);
   const tickTrace = createTraceTicker(context, components, peerIds);
-  context.channel[onDisconnect] = (peer) => versions.onDisconnect(peer);
+  // The channel of a user's transport may be sealed.
+  Reflect.set(context.channel, onDisconnect, (peer: NodeId) => versions.onDisconnect(peer));
   // The peers send no entries until they have this announcement.
   versions.tick(false);
   void components.diskSpace.check();

@@ -75,6 +75,14 @@ test('an earlier release participates until the switch, but is not asked to prop
   ]);
 });
 
+test('a request waits for an announcement only if its own command needs one', () => {
+  const { announce, countSent } = setup(6);
+  const readRequest = log({ type: 'request', bal: 0, life: 0, id: 1 });
+  expect([countSent(readRequest, request(1)), countSent(request(3))]).toEqual([2, 0]);
+  announce(5);
+  expect(countSent(readRequest, request(1))).toBe(0);
+});
+
 test('a log in the first format waits for no announcement', () => {
   expect(setup(1).countSent(...withData)).toBe(withData.length);
 });

@@ -43,10 +43,10 @@ export function createPeers(
   const maySend = (to: NodeId, sent: PeerMessage): boolean => {
     const message = sent.type === 'log' ? sent.message : sent;
     if (!typesWithData.has(message.type)) return sent.type !== 'log' || !isTooOld(to);
-    const command = message.type === 'request' ? message.command : undefined;
-    return (
-      (versions.announcedBy(to) ?? 1) >= Math.max(format.version, command ? format.ofCommand(command) : 1)
-    );
+    const announced = versions.announcedBy(to) ?? 1;
+    if (message.type !== 'request') return announced >= format.version;
+    // A request has nothing from the log, so a member that has just started need not wait for its leader's announcement.
+    return !isTooOld(to) && announced >= (message.command ? format.ofCommand(message.command) : 1);
   };
   return {
     isTooOld,
