@@ -8,7 +8,7 @@ import { connect, createServer } from 'node:tls';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { authority } from '../../../test/certificates.js';
 import type { LogLine } from '../logging.js';
-import { credentials } from './credentials.js';
+import { credentials, tlsConnectOptions } from './credentials.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-chain-'));
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -77,15 +77,16 @@ async function handshake(pems: Pems): Promise<boolean> {
 }
 
 /** @returns why a member keeps its previous certificate, if it does */
-function reload(pems: Pems): string | undefined {
+function reload(pems: Pems, first = pemsOf('old/ca', 'old/a1'), peers = ['a2']): string | undefined {
   const base = mkdtempSync(join(dir, 'files-'));
   const files = { ca: join(base, 'ca'), cert: join(base, 'cert'), key: join(base, 'key') };
   const write = (contents: Pems, suffix = ''): void => {
     for (const name of ['ca', 'cert', 'key'] as const) writeFileSync(files[name], contents[name] + suffix);
   };
-  write(pemsOf('old/ca', 'old/a1'));
+  write(first);
   const lines: LogLine[] = [];
   const current = credentials(files, { member: 'a1', log: (line) => lines.push(line) });
+  for (const peer of peers) tlsConnectOptions(current, { host: '127.0.0.1', port: 1 }, peer);
   const before = current();
   // Another size shows the change even if the file system's clock is coarse.
   write(pems, '\n');
@@ -139,6 +140,15 @@ test.each([
     expect([reload(pems), await handshake(pems)]).toEqual([undefined, true]);
   },
 );
+
+test('a chain that only the local CA file would reject can start, and be renewed', () => {
+  const pems = pemsOf('old/ca new/ca', 'new/bare');
+  expect(reload(pems, pems)).toBeUndefined();
+});
+
+test('a member without peers may lose clientAuth', () => {
+  expect(reload(pemsOf('new/ca', 'new/server-only'), undefined, [])).toBeUndefined();
+});
 
 const roots = ['old/ca', 'old/ca-plain', 'old/ca-expired', 'new/ca', 'new/ca-plain', 'new/ca-expired'];
 const others = [...roots, 'old/issuing', 'new/issuing-expired', 'new/issuing-bare'];

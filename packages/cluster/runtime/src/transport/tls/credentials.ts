@@ -53,6 +53,8 @@ export interface Credentials {
   readonly authorities: readonly X509Certificate[];
   /** Set if the CA file lacks the root of the owner's own certificate. */
   readonly warning: string | undefined;
+  /** Why a peer with the same CA file would reject the owner's certificate. */
+  readonly rejection: string | undefined;
 }
 
 /**
@@ -97,8 +99,11 @@ export function credentials(files: TlsFiles, owner: CertificateOwner = {}): Curr
     try {
       for (const file of [files.ca, files.cert]) rejectTruncated(file);
       const loaded = readCredentials(files, member);
-      // Not at a start, because a cluster of one member works without it.
-      if (mayConnect(shared.lastValid) && !mayConnect(loaded))
+      // Not at a start, because the peers may have another CA file.
+      if (shared.lastValid.rejection === undefined && loaded.rejection !== undefined)
+        throw new Error(`Invalid certificate ${files.cert}: ${loaded.rejection}.`);
+      const needsClientAuth = member === undefined || withPeers.has(shared.connections);
+      if (needsClientAuth && mayConnect(shared.lastValid) && !mayConnect(loaded))
         throw new Error(`Invalid certificate ${files.cert}: it lacks the extended key usage clientAuth.`);
       adopt(shared, loaded);
       return { level: 'info', event: 'certificates-read', fields: { file: files.cert } };
@@ -133,6 +138,9 @@ interface SharedCredentials {
   lastValid: Credentials;
   log?: Log | undefined;
 }
+
+/** The members that have connected to a peer. A cluster of one member works without `clientAuth`. */
+const withPeers = new WeakSet<TrustedConnections>();
 
 const sharedCredentials = new WeakMap<TlsFiles, SharedCredentials>();
 
@@ -201,6 +209,7 @@ export function tlsConnectOptions(
   address: Address,
   member?: string,
 ): TlsConnectOptions {
+  if (member !== undefined) withPeers.add(current.connections);
   return {
     connections: current.connections,
     secureContext: current().context,
@@ -242,7 +251,6 @@ function readCredentials(files: TlsFiles, member: string | undefined): Credentia
   if (!chainsToAuthority(leaf, intermediates, authorities))
     reject(`it is not signed by any certificate authority in ${files.ca}`);
   const rejection = chainProblem(leaf, authorities, intermediates);
-  if (rejection !== undefined) reject(rejection);
   const roots = authorities.filter(isRoot);
   const missingRoot =
     `${files.ca} lacks the self-signed root CA of ${files.cert}, and an intermediate CA alone is not trusted. ` +
@@ -257,7 +265,7 @@ function readCredentials(files: TlsFiles, member: string | undefined): Credentia
     key: key.export({ type: 'pkcs8', format: 'pem' }),
     minVersion: 'TLSv1.3',
   };
-  return { options, context: createSecureContext(options), authorities, warning };
+  return { options, context: createSecureContext(options), authorities, warning, rejection };
 }
 
 function readCertificates(file: string): X509Certificate[] {
