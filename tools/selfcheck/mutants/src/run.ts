@@ -1,13 +1,13 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openProject, type Project, transcriptions } from '@synod/models/internal';
+import { type Project, transcriptions } from '@synod/models/internal';
 import type { Specification } from '@synod/spec';
 import { SynodError } from '@synod/tla';
 import { type JobPool, jobPool } from '@synod/tla/node';
 import { moduleOf } from './compiled-source.js';
 import type { Task, Verdict } from './evaluate.js';
-import { mutationModels } from './models.js';
+import { mutationModels, projectAt } from './models.js';
 import type { Mutant } from './mutant.js';
 import { completeWitness, type StateWitness, type TestWitness, type Witness } from './witness.js';
 import type { WorkerData } from './worker.js';
@@ -59,7 +59,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   const witnessOf = new Map(
     options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
   );
-  const project = await openProject(options.project);
+  const project = await projectAt(options.project);
   const tasks = options.mutants.map(
     (mutant): Task => ({
       mutant,

@@ -1,11 +1,11 @@
 import { workerData } from 'node:worker_threads';
-import { openProject } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { serveJobs } from '@synod/tla/node';
 import { createFormulaCheck } from './check-formula.js';
 import type { MutationModel } from './check-model.js';
 import { evaluateMutant, type Task, type Verdict } from './evaluate.js';
 import type { Host, HostedModel } from './host.js';
+import { projectAt } from './models.js';
 
 /** The startup data of a worker thread. */
 export interface WorkerData {
@@ -18,7 +18,7 @@ export interface WorkerData {
 
 const { host: url, project: dir, scratch } = workerData as WorkerData;
 const { host } = (await import(url)) as { host: Host };
-const project = await openProject(dir);
+const project = await projectAt(dir);
 const checkFormula = createFormulaCheck(project);
 const modelCache = new Map<string, HostedModel>();
 

@@ -229,3 +229,11 @@ describe('running mutants', { timeout: 120_000 }, () => {
     await expect(none).rejects.toThrow(expect.objectContaining({ code: 'no-models' }));
   });
 });
+
+it("accepts a caller's own host with a directory that is no project", { timeout: 120_000 }, async () => {
+  const source = `import { host as h } from '${host}';
+    export const host = { model: (_, name) => h.model(${JSON.stringify(project)}, name) };`;
+  const own = { host: `data:text/javascript,${encodeURIComponent(source)}`, project: import.meta.dirname };
+  const { results } = await run([mutant(strictInvariant)], own);
+  expect(results).toMatchObject([{ outcome: { type: 'caught' } }]);
+});
