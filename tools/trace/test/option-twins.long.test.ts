@@ -168,7 +168,7 @@ const traces: readonly Twins[] = [
   ['lap.ndjson --spec Dial.tla --constant Max={2|1}', 1, 'Up'],
   ['lap.ndjson --spec top/Dial.tla --library {lib|otherLib}', 1, 'Reset'],
   ['{lap|early}.ndjson --spec Dial.tla --events Up,Reset', 1, 'Reset'],
-  ['lap.ndjson --spec Dial.tla --events {Up,Reset|Up}', 2, 'no action Reset'],
+  ['lap.ndjson --spec Dial.tla --events {Up,Reset|Up}', 2, 'Reset is defined, but is not one of the events'],
   [`{lap|early}.ndjson --spec Dial.tla --cfg Dial.cfg ${graph}`, 1, 'Reset'],
   ['{lap|early}.log --spec Dial.tla [--map map.json]', 1, 'Reset'],
   ['{ordered|early} --spec Dial.tla [--together]', 1, 'Reset'],

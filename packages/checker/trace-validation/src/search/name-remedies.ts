@@ -4,14 +4,14 @@ import type { ExtendedSpace } from '@synod/state-space/internal';
 
 /** A sentence to append to the error. Empty if the name is only misspelt, which the error says itself. */
 export function actionRemedy(name: string, space: ExtendedSpace): string {
-  const { init = 'Init', next = 'Next' } = space.checks?.config ?? {};
+  const { init = 'Init', next = 'Next', events } = space.checks?.config ?? {};
   const [, called] = /^([\w!]+)\s*\(/.exec(name) ?? [];
   if (called !== undefined) return ` Write "action": "${called}", and put its arguments in "params".`;
   if (name.toLowerCase() === init.toLowerCase())
     return ' The initial state is not a step: remove this event, and put its values in "init" of the header or mapping.';
   if (name === next) return ' Name one of them, or omit "action" to allow any step.';
   if (isDefined(name, space))
-    return ` ${name} is defined, but is not a step of ${next}: add it there, or log the action that uses it.`;
+    return ` ${name} is defined, but is not ${events ? 'one of the events' : `a step of ${next}`}: add it there, or log the action that uses it.`;
   if (didYouMean(name, [...space.actions.keys()]) !== '') return '';
   return ' Use one of these names, or leave out an event that the specification does not model.';
 }
