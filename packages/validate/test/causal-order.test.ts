@@ -160,6 +160,19 @@ describe('a run with "clock"', () => {
       { name: expect.stringContaining('run.ndjson:1001') },
     ]);
   });
+
+  it.each([
+    [true, 'could not tell', [expect.stringContaining('violates Paid, but another fits')]],
+    [false, 'conforms', []],
+  ])(
+    'lists a violation that the search avoids, later than the passes reach (early: %s)',
+    async (isEarly, verdict, reasons) => {
+      const events = tickets(7000, isEarly, 'Sneak');
+      const run = [header('clock'), ...events.slice(0, -2), ...events.slice(-2).toReversed()];
+      const report = await check({ run }, { deny: ['order-dependent'] });
+      expect([report.verdict, report.unchecked?.map(({ reason }) => reason)]).toEqual([verdict, reasons]);
+    },
+  );
 });
 
 it.each([undefined, '$.id'])('reads the order from a mapping (partitionBy: %s)', async (partitionBy) => {

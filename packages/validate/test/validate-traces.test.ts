@@ -1,6 +1,7 @@
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type ValidateTracesOptions, validateTraces } from '../src/index.js';
 
@@ -52,6 +53,36 @@ it('is inconclusive if a trace is missing or has no events', async () => {
   writeFileSync(join(dir, 'empty.ndjson'), `${readFileSync(good, 'utf8').split('\n')[0]}\n`);
   expect((await validateTraces([good, join(dir, 'missing.ndjson')])).verdict).toBe('could not tell');
   expect((await validateTraces([join(dir, 'empty.ndjson')])).verdict).toBe('could not tell');
+});
+
+it('lists an inconclusive trace with its reason', async () => {
+  const { executions, unchecked } = await validateTraces([
+    good,
+    join(temporaryDirectory(), 'missing.ndjson'),
+  ]);
+  expect(unchecked.filter(({ kind }) => kind === 'trace')).toMatchObject([
+    { name: expect.stringContaining('missing.ndjson'), status: 'undecided', reason: executions[1]?.reason },
+  ]);
+});
+
+it('cannot enforce invariants on a graph without its module', async () => {
+  const options = { graph: file('traces/tlc/MCConsensus'), invariants: true };
+  expect((await validateTraces([good], options)).verdict).toBe('could not tell');
+  const spec = file('specs/MCConsensus.tla');
+  expect((await validateTraces([good], { ...options, spec })).verdict).toBe('conforms');
+});
+
+it.each([
+  ['Decide', 'conforms'],
+  ['Phase2b', 'could not tell'],
+])('with no-decisions denied, a %s step of another module named Paxos gives: %s', async (action, verdict) => {
+  const dir = writeFiles({
+    'Paxos.tla': `---- MODULE Paxos ----\nVARIABLE x\nInit == x = 0\n${action} == x' = 1\nNext == ${action}\n====`,
+    'Paxos.cfg': 'INIT Init NEXT Next',
+    'run.ndjson': `{"trace":1,"spec":"Paxos"}\n{"action":"${action}"}\n`,
+  });
+  const options = { spec: join(dir, 'Paxos.tla'), deny: ['no-decisions'] } as const;
+  expect((await validateTraces([join(dir, 'run.ndjson')], options)).verdict).toBe(verdict);
 });
 
 it.each<[unknown, object, string]>([

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { InputError } from '@synod/tla';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type CheckModelOptions, type CheckResult, checkModel, type Trace } from '../src/index.js';
+import { runCheck, runPhases } from '../src/internal.js';
 import { writeModel } from './write-model.js';
 
 const definitions = String.raw`
@@ -263,10 +264,28 @@ describe('inconclusive', () => {
     expect(result.message).toContain('1 MiB');
   });
 
+  it('names no memory limit if another limit ends the search', async () => {
+    const result = await check(infinite, { maxStates: 10 });
+    expect(result.verdict).toBe('inconclusive');
+    expect(result).not.toHaveProperty('memoryLimit');
+  });
+
   it('applies maxStates to the dead-end search that follows a violation', async () => {
     const result = await check(`${infinite} Small`, { alwaysPossible: { name: 'AtTop' }, maxStates: 100 });
     expect(result).toMatchObject({ verdict: 'violated', alwaysPossible: { verdict: 'inconclusive' } });
   });
+});
+
+it.each([
+  ['Asserts', 'violated'],
+  ['Breaks', 'inconclusive'],
+])('if memory runs out after the search of %s, the verdict is %s', async (next, verdict) => {
+  const host = { optionName: (name: string) => name, aroundSearch: <T>(search: () => T) => search() };
+  const verdicts: string[] = [];
+  await runCheck(writeCounterModel(`INIT Init NEXT ${next}`), {}, host, runPhases, async (snapshot) => {
+    verdicts.push((await snapshot('memory')).result.verdict);
+  });
+  expect(verdicts.at(-1)).toBe(verdict);
 });
 
 describe('side effects', () => {

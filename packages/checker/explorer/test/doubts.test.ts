@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type CheckModelOptions, checkModel } from '../src/index.js';
-import { runCheck } from '../src/internal.js';
+import { type Phases, runCheck, runPhases } from '../src/internal.js';
 import { writeModel } from './write-model.js';
 
 const { raw } = String;
@@ -204,6 +204,29 @@ Safe == ~(Decided /\ aborted)
     file,
     {},
     { optionName: (name) => name, aroundSearch: (search) => search() },
+  );
+  expect(conclusion.unchecked.map(({ waiver }) => waiver)).toEqual(waivers);
+});
+
+it.each([
+  ['state # "idel"', ['vacuity-unknown']],
+  [raw`state \in {"idle", "busy"} \/ state = "idel"`, []],
+])('an engine that seeks no witnesses lists for %s: %j', async (invariant, waivers) => {
+  const text = `---- MODULE M ----
+VARIABLE state
+Init == state = "idle"
+Next == state' = "busy"
+Safe == ${invariant}
+====`;
+  const withoutWitnesses: Phases = async (job) => {
+    const results = await runPhases(job);
+    return { ...results, search: { ...results.search, witnessed: undefined } };
+  };
+  const { conclusion } = await runCheck(
+    writeModel('M', { M: text }, 'INIT Init NEXT Next INVARIANT Safe'),
+    {},
+    { optionName: (name) => name, aroundSearch: (search) => search() },
+    withoutWitnesses,
   );
   expect(conclusion.unchecked.map(({ waiver }) => waiver)).toEqual(waivers);
 });

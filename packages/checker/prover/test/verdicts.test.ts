@@ -122,6 +122,29 @@ describe('the worst result decides', () => {
   });
 });
 
+test.for([
+  [holds, []],
+  [raw`Spec => [](x <= 3) /\ <>(x = 3)`, ['<>(x = 3)']],
+  [raw`Spec => \A n \in {3} : [](x <= n) /\ <>(x = n)`, ['<>(x = n)']],
+  [raw`Spec => LET n == 3 IN [](x <= n) /\ <>(x = n)`, ['<>(x = n)']],
+] as const)('%s is proved without its liveness conjuncts %j', async ([formula, conjuncts]) => {
+  expect((await run([formula])).theorems).toMatchObject([
+    {
+      outcome: 'proved',
+      hasLiveness: conjuncts.length > 0,
+      skipped: conjuncts.map((text) => ({ formula: text })),
+    },
+  ]);
+});
+
+test('a theorem fails even if the smallest models have no counterexample', async () => {
+  // The premise needs z >= 3. A literal above 1 would extend the integers of the smallest models.
+  const premise = raw`x \in Nat /\ y \in Nat /\ z \in Nat /\ 0 < x /\ x < y /\ y < z`;
+  const options = { definitions: 'VARIABLES x, y, z' };
+  expect(await run([`${premise} => z < x`], options)).toMatchObject({ verdict: 'failed' });
+  expect(await run([`${premise} => x < z`], options)).toMatchObject({ verdict: 'proved' });
+});
+
 describe('only `unsat` is a proof', () => {
   test('a goal that is neither proved nor refuted leaves the verdict unknown', async () => {
     const solver = withoutModels();

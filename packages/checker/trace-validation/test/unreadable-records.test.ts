@@ -132,6 +132,14 @@ describe('JSON', () => {
     expect((await validateLock(fields, log(...lines), true)).verdict).toBe('diverges');
     expect((await validateLock(fields, log(...lines.toReversed()), true)).verdict).toBe('could not tell');
   });
+
+  it('a later unreadable record may precede a violation only if timestamps order the events', async () => {
+    const lines = [{ msg: 'acquired', client: 'b', t: 2 }, '{"msg":"released","msg":"x","t":1}'];
+    const statusWith = async (order: object) =>
+      (await validateLock({ ...fields, ...order }, log(...lines), true)).invariants?.[0]?.status;
+    expect(await statusWith({})).toBe('violated');
+    expect(await statusWith({ orderBy: '$.t' })).toBe('unknown');
+  });
 });
 
 it('lines may end in a carriage return, or in spaces', async () => {

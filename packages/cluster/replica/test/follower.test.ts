@@ -1,5 +1,5 @@
-import { requiresLogVoter } from '@synod/replica';
-import { maxBallotJump } from '@synod/roles';
+import { createTraceSummary, requiresLogVoter, untracedActions, updateTraceSummary } from '@synod/replica';
+import { clusterOf, maxBallotJump } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import { batch, createMember, elect, propose } from './member.js';
 
@@ -125,6 +125,14 @@ describe('a follower', () => {
     expect(a1.sent('alive')).toEqual([]);
   });
 
+  it('leaves the votes that its snapshot covers out of a checkpoint', () => {
+    const a1 = createMember();
+    for (const slot of [1, 2, 3])
+      a1.receive('a2', { type: '2a', bal: 1, slot, batch: batch(1, slot, 'x'), chosen: slot - 1 });
+    a1.step({ type: 'snapshot', slot: 2, index: 2 });
+    expect(a1.replica.checkpoint()).toMatchObject([{ type: 'vote', slot: 3 }, { type: 'promise' }]);
+  });
+
   it('may serve fetches, but not acknowledge heartbeats, before it has completed the identity handshake', () => {
     const input = { type: 'message', from: 'a2', message: heartbeat } as const;
     expect(requiresLogVoter(input)).toBe(true);
@@ -143,6 +151,17 @@ describe('a restarted member', () => {
       expect(effects).toMatchObject([{ type: 'execute', slot: 1, batch: { bal: 5 } }]);
       expect(replica.status).toMatchObject({ ballot: 5, slot: 1, index: 1 });
     }
+  });
+
+  it('traces only the votes that were lost in the crash, also after a snapshot', () => {
+    const a1 = createMember();
+    for (const slot of [1, 2, 3])
+      a1.receive('a2', { type: '2a', bal: 1, slot, batch: batch(1, slot, 'x'), chosen: 0 });
+    const summary = createTraceSummary();
+    const untraced = () => untracedActions(summary, a1.records, 'a1', clusterOf(['a1', 'a2', 'a3']));
+    for (const action of untraced().slice(0, -1)) updateTraceSummary(summary, action);
+    updateTraceSummary(summary, { action: 'Snapshot', params: { a: 'a1', s: 1 } });
+    expect(untraced()).toMatchObject([{ action: 'Phase2b', params: { s: 3 } }]);
   });
 
   it('traces exactly the snapshot actions that were lost in the crash', () => {

@@ -25,3 +25,14 @@ it('does not repeat a large response to a fetch while it may be in transit', () 
   });
   expect(responses).toEqual([1, 0, 0, 1]);
 });
+
+it('ends a response to a fetch with the batch that reaches the size limit', () => {
+  const a1 = createMember({ limits: { batchBytes: 1500 } });
+  const batches = [1, 2, 3].map((slot) => batch(1, slot, 'x'.repeat(1000)));
+  a1.receive('a2', { type: 'chosen', from: 1, batches });
+  a1.receive('a3', { type: 'fetch', from: 1 }, { type: 'fetch', from: 3 });
+  expect(a1.sent('chosen').map((response) => response.batches.map(({ slot }) => slot))).toEqual([
+    [1, 2],
+    [3],
+  ]);
+});

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type TraceReport, validateTraces } from '../../src/index.js';
+import { LineMatcher } from '../../src/paxos/matcher.js';
 import { acceptors, check, eventOf, type Line, ndjson, outcomeOf, parse, trace } from './traces.js';
 
 /** In `Propose p 1 x < a b`, p has heard the latest lines of a and b. `a/2` is another process of the node a. */
@@ -87,6 +88,30 @@ describe('a causal Paxos run', () => {
   it('leads with the earliest failure, and names no line that would not help', async () => {
     const { divergence } = await check(run('Promise a 1; Promise b 2; Propose p 1 x < a; Decide a y < p'));
     expect(divergence?.causal).toEqual({ observer: 'p', past: { a: 1, b: 0, p: 0 } });
+  });
+
+  it('counts the earlier lines of the failing process, and all that it has heard through others', async () => {
+    const events = ndjson([
+      { action: 'Promise', params: ['a', 1], process: 'a', seq: 0, clock: { a: 1 } },
+      { action: 'Promise', params: ['b', 2], process: 'b', seq: 0, clock: { a: 1, b: 1 } },
+      { action: 'Request', params: ['p', 'x'], process: 'p', seq: 0, clock: { b: 1, p: 1 } },
+      { action: 'Propose', params: ['p', 1, 'x'], process: 'p', seq: 1, clock: { b: 1, p: 2 } },
+    ]);
+    const { divergence } = await check(trace([], {}, { order: 'causal' }) + events);
+    expect(divergence?.causal).toEqual({ observer: 'p', past: { a: 1, b: 1, p: 1 } });
+  });
+
+  it.each([
+    [0, []],
+    [2000, [expect.stringContaining('time ran out')]],
+  ])('conforms with "clock" if the passes start after %i of 1000 ms', async (elapsedMs, reasons) => {
+    onTestFinished(() => void vi.restoreAllMocks());
+    const take = vi.spyOn(LineMatcher.prototype, 'take');
+    const isMerged = () => take.mock.results.filter(({ value }) => value === true).length >= 3;
+    vi.spyOn(performance, 'now').mockImplementation(() => (isMerged() ? elapsedMs : 0));
+    const { verdict, unchecked = [] } = await check(run(proposed, 'clock'), { timeoutMs: 1000 });
+    const listed = unchecked.filter(({ waiver }) => waiver === 'order-dependent');
+    expect([verdict, listed.map(({ reason }) => reason)]).toEqual(['conforms', reasons]);
   });
 
   it('lists a proposal that only an unheard promise would justify as lucky', async () => {

@@ -107,6 +107,14 @@ describe('the order of a Paxos run', () => {
     expect(outcomeOf(await check({ 'b.ndjson': own }))).toMatch(/no lines of a, c/);
   });
 
+  it('gives each file of a proposer its own lane', async () => {
+    const restarted = (line: string) =>
+      check({ ...split(parse(chosen)), 'restart.ndjson': trace(parse(line)) });
+    expect(outcomeOf(await restarted('Decide p x'))).toBe('conforms');
+    const { divergence } = await restarted('Decide p y');
+    expect(divergence?.lanes.map(({ process }) => process)).toEqual(['a', 'b', 'p', 'p#2']);
+  });
+
   it('is unknown if an acceptor has two files', async () => {
     const files = { ...split(parse(chosen)), 'restart.ndjson': trace(parse('Promise a 0')) };
     expect(outcomeOf(await check(files))).toMatch(/the acceptor a also has lines in/);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { clusterOf } from '@synod/roles';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Configuration, encodeConfiguration } from '../configuration/configuration.js';
-import { inspectLogs } from './inspect.js';
+import { inspectLog, inspectLogs } from './inspect.js';
 import { openMemberDisk } from './member-disk.js';
 import { openLogStorage } from './open.js';
 
@@ -71,4 +71,14 @@ it('all corruption is reported, not only the first instance', async () => {
     expect.stringMatching(/^segment\.1 is corrupt at byte 0: /),
     expect.stringMatching(/^configuration\.2\/segment\.1 is corrupt at byte 0: /),
   ]);
+});
+
+it('a torn write is reported with its offset', async () => {
+  const storage = await openLogStorage({ folder: data, node: 'a1', cluster: clusterOf(['a1']) });
+  await storage.close();
+  expect(await inspectLog(data)).not.toHaveProperty('torn');
+  const file = join(data, 'segment.1');
+  const intact = readFileSync(file);
+  writeFileSync(file, Buffer.concat([intact, intact.subarray(0, 5)]));
+  expect(await inspectLog(data)).toMatchObject({ torn: intact.length });
 });

@@ -7,6 +7,7 @@ import { type DiskOperation, type MemoryDisk, memoryDisk, nodeDisk } from '@syno
 import { describe, expect, it } from 'vitest';
 import { inspectLog } from './inspect.js';
 import { type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
+import type { SyncSource, WrittenRecords } from './sync-report.js';
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);
 
@@ -126,6 +127,26 @@ describe('log storage', () => {
     expect([syncs, storage.origin.position]).toEqual([2, 52]);
   });
 
+  it('reports the promises and the runs of votes in each sync', async () => {
+    const storage = (await openOn(memoryDisk())) as LogStorage & SyncSource;
+    const reports: WrittenRecords[] = [];
+    storage.reportSyncsTo((written) => reports.push(written));
+    storage.append([{ type: 'promise', bal: 2 }, ...votes(1, 2), ...votes(4, 1)]);
+    await storage.sync();
+    storage.append(votes(5, 1));
+    await storage.sync();
+    expect(reports).toEqual([
+      {
+        promises: [2],
+        votes: [
+          [1, 2, 3],
+          [4, 4, 3],
+        ],
+      },
+      { promises: [], votes: [[5, 5, 3]] },
+    ]);
+  });
+
   it('keeps the snapshot with the higher slot, whichever finishes last', async () => {
     const disk = memoryDisk();
     const storage = await openOn(disk);
@@ -213,6 +234,16 @@ describe('a closed log', () => {
     expect((await openOn(disk)).recovered.snapshot?.slot).toBe(3);
   });
 
+  it('keeps a handshake record that no checkpoint has repeated', async () => {
+    const disk = memoryDisk();
+    const identityRecord = { type: 'known', node: 'a2', identity: 'i' } as const;
+    const storage = await openOn(disk);
+    storage.origin.remember(identityRecord);
+    await storage.sync();
+    await storage.close();
+    expect((await openOn(disk)).origin.acquaintances).toEqual([identityRecord]);
+  });
+
   it('keeps its handshake records, even across a checkpoint', async () => {
     const disk = memoryDisk();
     const identityRecord = { type: 'known', node: 'a2', identity: 'i' } as const;
@@ -246,6 +277,22 @@ describe('a disk failure', () => {
     isFailing = false;
     await expect(storage.sync()).rejects.toMatchObject({ code: 'disk-full' });
     expect(() => storage.append(votes(2, 1))).toThrow('the disk is full');
+  });
+
+  it('at startup is retried only if the disk was full', async () => {
+    const openAfter = (code: string): Promise<LogStorage> => {
+      const errors = [Object.assign(new Error(code), { code })];
+      const disk = memoryDisk({
+        files: [['data/snapshot.4.new', Uint8Array.of(1)]],
+        fault({ type }) {
+          if (type === 'write' && errors.length > 0) throw errors.pop();
+          return undefined;
+        },
+      });
+      return openOn(disk);
+    };
+    await expect(openAfter('EIO')).rejects.toMatchObject({ code: 'disk-failed' });
+    await expect(openAfter('ENOSPC')).resolves.toMatchObject({ recovered: { records: [] } });
   });
 
   it('during a snapshot also fails the log', async () => {

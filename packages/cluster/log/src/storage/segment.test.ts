@@ -37,3 +37,11 @@ it.each([
 ])('a header with the version %s is %s', (segment, tail) => {
   expect(readSegment(framedJson({ ...header, segment })).tail).toBe(tail);
 });
+
+it.each([
+  [{ configuration: 2, members: 'n' }, 'clean'],
+  [{ configuration: -1 }, 'damaged'],
+  [{ members: 1 }, 'damaged'],
+])('a header with the owner fields %j is %s', (fields, tail) => {
+  expect(readSegment(framedJson({ ...header, ...fields })).tail).toBe(tail);
+});

@@ -65,6 +65,16 @@ test('the latest snapshot is kept until the rename of the next one is durable', 
   expect(await disk.list('data')).toEqual(['segment.1', 'snapshot.7']);
 });
 
+test('a log counts as being read only while a snapshot is open, even after the log is closed', async () => {
+  const storage = await openOn(memoryDisk());
+  await takeSnapshot(storage, 1, Uint8Array.of(1));
+  const snapshot = await storage.readSnapshot();
+  await storage.close();
+  expect(storage.isRead).toBe(true);
+  await snapshot?.close();
+  expect(storage.isRead).toBe(false);
+});
+
 test('a discarded snapshot is closed only after its pending writes', async () => {
   const disk: MemoryDisk = memoryDisk();
   const writes = gate();
