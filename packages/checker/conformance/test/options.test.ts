@@ -24,7 +24,8 @@ const withoutOptionalFields = /^(CertifiedSource|TlcExportSource|Pick<TraceRepor
 
 /** Finds the functions and methods of an API report that take options, with the position of that parameter. */
 function optionParameters(report: string): readonly (readonly [name: string, position: number])[] {
-  const signatures = report.matchAll(/^(?:export function | {4}(?=to[A-Z]))(\w+)(?:<.*?>)?\((.*)\): /gm);
+  // A function with a second name is declared first, and exported on another line.
+  const signatures = report.matchAll(/^(?:(?:export )?function | {4}(?=to[A-Z]))(\w+)(?:<.*?>)?\((.*)\): /gm);
   return [...signatures].flatMap(([, name = '', parameters = '']) =>
     parameters
       .replaceAll(/\([^()]*\)/g, '')

@@ -223,6 +223,8 @@ describe.skipIf(!mayMount).each([1, 2, 3])(`with %i of 3 disks full${reason}`, (
       await cluster.defragment(all.slice(0, 2));
       // Until they restart, the others can still send the commands that their snapshots cover.
       if (source === 'snapshot') await cluster.restart(all.slice(0, 2), 'SIGTERM');
+      // One of them may have missed the last slot of the other's snapshot, and then needs space to receive that.
+      await cluster.expectData(all.slice(0, 2));
       for (const member of full) member.leaveFree(4 * mib);
       a3.serve();
       await cluster.expectFull();

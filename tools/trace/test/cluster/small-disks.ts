@@ -60,8 +60,13 @@ export async function createMachine(diskBytes: number): Promise<Machine> {
       return running !== undefined && (running.child.exitCode ?? running.child.signalCode) !== null;
     },
     leaveFree(bytes) {
-      const { bavail, bsize } = statfsSync(disk);
-      appendFileSync(otherFile, Buffer.alloc(bavail * bsize - bytes));
+      // A running member may take space meanwhile, so it is measured again after each piece.
+      for (;;) {
+        const { bavail, bsize } = statfsSync(disk);
+        const excess = bavail * bsize - bytes;
+        appendFileSync(otherFile, Buffer.alloc(Math.max(0, Math.min(excess, mib))));
+        if (excess <= mib) return;
+      }
     },
     removeOtherFile: () => rmSync(otherFile),
     files: () =>

@@ -117,7 +117,8 @@ describe('traces that are not counted', () => {
   it('a timeout exits with 2', slow, async () => {
     const { status, stderr } = await coverage(['on.ndjson', '--timeout', '0.000001']);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^synod: on\.ndjson[^\n]*\n$/);
+    // The clock may be read first while the model is explored, or while the trace is matched.
+    expect(stderr).toMatch(/^synod: (?:on\.ndjson|timed out while exploring)[^\n]*\n$/);
   });
 });
 
