@@ -21,7 +21,7 @@ export const summaries = {
     'tlc-worker': 'add this machine to a distributed TLC run (requires a JDK)',
   },
   'Bundled Paxos specifications:': {
-    learn: 'take a course from TLA+ to a running Paxos, with graded exercises',
+    learn: 'take a course from TLA+ to a replicated log, with graded exercises',
     models: 'list the bundled models',
     show: 'show a state of a model and its transitions',
     live: 'check liveness: Paxos eventually chooses a value',

@@ -4,7 +4,7 @@ import type { LearnOptions } from './handler.js';
 
 export const addLearn: CommandDefinition = defineCommand(
   `
-Take a course from TLA+ to a running Paxos, for programmers who know TypeScript. Writes the chapters and exercises to a directory, without overwriting your work, then grades each exercise when you save it. With --check, exit code 0: all passed. 1: some failed. 2: inconclusive, or an error occurred.
+Take a course from TLA+ to a replicated log, for programmers who know TypeScript. Writes the chapters and exercises to a directory, without overwriting your work, then grades each exercise when you save it. With --check, exit code 0: all passed. 1: some failed. 2: inconclusive, or an error occurred.
 [dir]                directory of the course (default: synod-course)
 --write              write the course, name the next task and exit
 --check              grade the answers once and exit, without changing them
