@@ -94,6 +94,25 @@ describe('a link', () => {
     expect(follow(link)).toMatchObject(expected);
   });
 
+  it('of 1.6.0 still carries its files', () => {
+    const traces = 'i65WykvMTVWyUkrUy0vJKs7PU9JRKkmtKAGKVMcolRQlJqfGKFkZ6sQoFRekJgOZMUqOMUq1SrWxAA';
+    const files =
+      'PYy7CgIxEEV_5TKNjc82kCLiFgGNIKsIjkVY4yroVCkCy_67E4u91X1xBuqePRnywbfw8s4IzbVFSCXTnLpXlD49yNwGkvhNenTL_Ik65fowtFDhcNyd9w0camK5uJN3Wy0Kyx9pLQos1iyVO0WsmFFmajcsVkXjffwB';
+    const query = `at=1&off=Next.1&eval=x%20%3D%201&traces=${traces}&files=${files}`;
+    expect(follow(`#specification/A*/0/Next?${query}`)).toMatchObject({
+      source: {
+        root: 'A',
+        cfg: 'INIT Init NEXT Next',
+        files: { 'A.tla': expect.stringContaining("x' = 1") },
+      },
+      traces: [{ name: 'a.ndjson', text: '{"trace":1,"spec":"A"}' }],
+      path: ['0', 'Next'],
+      at: 1,
+      off: ['Next.1'],
+      expressions: ['x = 1'],
+    });
+  });
+
   it('finds a row of a report by its name, whatever its position', () => {
     const report = (...names: string[]) =>
       libraryOf(

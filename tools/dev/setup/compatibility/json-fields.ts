@@ -29,6 +29,7 @@ export const standaloneCases: readonly string[] = [
   'explore inputs/Toggle.tla --cfg inputs/ToggleLiveness.cfg',
   'explore MCPaxosOne --simulate --walks 5 --seed 1',
   'explore inputs/Toggle.tla --simulate --duration 60 --workers 1 --seed 1',
+  'explore MCPaxosOne --conditions',
   'prove inputs/Toggle.tla --invariant StaysZero',
   'history inputs/linearizable.ndjson inputs/stale-read.ndjson',
   'study PlainVariable',

@@ -27,6 +27,14 @@ const paxos = (script: string, constants?: object): string => encode([header(con
 const proposed = 'Promise a 1; Promise b 1; Propose p 1 x';
 const chosen = `${proposed}; Accept a 1 x; Accept b 1 x`;
 
+/** After x is chosen, acceptor a promises ballot 2 with these named parameters. */
+function report(action: string, params: object): string {
+  const votes = 'PromiseAll a 1; PromiseAll b 1; Propose p 7 1 x; Accept a 7 1 x; Accept b 7 1 x';
+  return encode([header(), ...events(votes), { action, params: { node: 'a', ballot: 2, ...params } }]);
+}
+
+const vote = { ballot: 1, value: 'x' };
+
 /** The last line of each trace violates the rule. */
 const violations = {
   Agreement: paxos('Accept a 1 x; Accept b 1 x; Accept b 2 y; Accept c 2 y', { Waived: ['WasProposed'] }),
@@ -39,6 +47,7 @@ const violations = {
   FirstBallotIsLowest: paxos('Propose p 5 x; Promise a 4', { FirstBallot: 5 }),
   PromisesIncrease: paxos('PromiseAll a 2; PromiseAll a 1'),
   PromisedByQuorum: paxos('Promise a 1; Promise b 2; Promise c 2; Propose p 1 x'),
+  ReportsHighestVote: report('Promise', { slot: 7, reported: null }),
 };
 
 function namedParameters(): string {
@@ -133,6 +142,10 @@ export async function writePaxosSample(root: string): Promise<RaftSample> {
   const traces = {
     ...violations,
     'named-parameters': namedParameters(),
+    'reported-vote': report('Promise', { slot: 7, reported: vote }),
+    'reported-slots': report('PromiseAll', { reported: [{ slot: 7, ...vote }] }),
+    'reported-from': report('PromiseAll', { reported: [], from: 8 }),
+    'reported-to': report('PromiseAll', { reported: [], to: 6 }),
     groups: groups(),
     GroupsAgree: handover(true, 'y'),
     'one-log': handover(true, 'x'),

@@ -30,7 +30,7 @@ import {
 } from './samples.js';
 import { writeSearchSample } from './search-checkpoint.js';
 import { observeServers } from './servers.js';
-import { writeMemberSample } from './stored-data.js';
+import { writeMemberSample, writeRaisedSample } from './stored-data.js';
 import { writeCopySample } from './unconfirmed-copies.js';
 
 /** The files recorded for a release. Each has a function that produces its JSON, and the number of levels to pretty-print. */
@@ -41,6 +41,7 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'configuration.json': [readConfigurationFields, 1],
   'member.json': [writeMemberSample, 3],
   'nearly-full-member.json': [(root) => writeMemberSample(root, 1_000_000), 3],
+  'raised-segment.json': [writeRaisedSample, 3],
   'servers.json': [observeServers, 2],
   'json-fields.json': [readStandaloneFields, 1],
   'adapters.json': [writeAdapterSamples, 1],

@@ -116,6 +116,37 @@ async function post(etcd: string, route: string, body: object): Promise<void> {
   if (!response.ok) throw new Error(`${route} failed: ${text}`);
 }
 
+export type RaisedSample = Pick<MemberSample, 'files' | 'member'>;
+
+/** A data directory between a switch of the format and its snapshot, which releases before 1.6.0 refuse. */
+export function writeRaisedSample(root: string): Promise<RaisedSample> {
+  return withScratch(async ({ dir, defer }) => {
+    const { connectStore, serveStore } = await importPackage(root, 'services');
+    const { a1, http } = await freeAddresses('a1', 'http');
+    const options = { id: 'a1', cluster: 'shop', members: { a1 }, data: join(dir, 'member'), http };
+    const copies: Files[] = [];
+    const member = await serveStore(options, ({ event, fields }) => {
+      if (event === 'format-version' && fields['oldestRelease'] === '1.6.0') copies.push(pack(dir));
+    });
+    defer(() => member.stop());
+    const client = await connectStore([a1], { wait: 120_000 });
+    defer(() => client.close());
+    await client.quota({ bytes: 1_000_000 });
+    for (const value of ['12', '11', '10']) await client.put('pears', value);
+    await client.compact(3);
+    await until('the switch', () => member.status().oldestRelease === '1.5.0');
+    const files = copies.at(-1) ?? {};
+    return { files, member: await readDirectory(root, files) };
+  });
+}
+
+export function readDirectory(root: string, files: Files): Promise<StoreContent> {
+  return withScratch(async (scratch) => {
+    unpack(files, scratch.dir);
+    return readContent(await openMember(root, join(scratch.dir, 'member'), scratch));
+  });
+}
+
 /** Opens the data directory of a sample, restores its backup, and reads everything from both. */
 export function readMemberSample(root: string, files: Files): Promise<Omit<MemberSample, 'files'>> {
   return withScratch(async (scratch) => {

@@ -11,6 +11,8 @@ import {
   type MemberSample,
   nodeSample,
   openMember,
+  type RaisedSample,
+  readDirectory,
   readMemberSample,
   unpack,
 } from '../compatibility/stored-data.js';
@@ -48,6 +50,14 @@ describe.each(memberSamples)('the sample member data of %s', (_, sample) => {
     });
   });
 });
+
+it.each(recorded<RaisedSample>('raised-segment.json'))(
+  'a directory of %s opens between a switch of the format and its snapshot',
+  async (_, { files, member }) => {
+    expect(Object.values(files).map(atob).join()).toContain('"segment":6');
+    expect(await readDirectory(thisClone, files)).toMatchObject(member);
+  },
+);
 
 it.each(recorded<LeaseSample>('lease-checkpoints.json'))(
   'the lease checkpoints of %s give each lease its idle time',
