@@ -30,7 +30,7 @@ publicHoistPattern:
   - z3-solver
 # Some tools depend on the types of a very old Node, and pnpm might hoist those.
 overrides:
-  '@types/node': 20.19.25
+  '@types/node': 26.6.13
 # TypeDoc needs the compiler API, which TypeScript 7 does not have.
 packageExtensions:
   typedoc:

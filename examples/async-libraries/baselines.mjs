@@ -1,6 +1,6 @@
 // The same scenarios and specifications under other schedulers. Neither has a clock, so no timer fires.
 import { mock } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readExecutionSync, reportTrace } from 'synod/conformance';
 
 const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
@@ -39,7 +39,7 @@ export async function failsInOneRun(model, scenario) {
 }
 
 export async function failsUnderFastCheck(model, scenario) {
-  const property = fc.asyncProperty(fc.scheduler(), fc.gen(), (scheduler, generate) =>
+  const property = fc.property(fc.scheduler(), fc.gen(), (scheduler, generate) =>
     passes(model, scenario, {
       pause: (label) => scheduler.schedule(Promise.resolve(), label),
       choose: (values) => generate(fc.constantFrom, ...values),

@@ -37,7 +37,7 @@ const options = {
   platform: 'node',
   // Resolve as Node does, so that zod and re2js load on first use.
   conditions: ['node-addons'],
-  target: 'node20.19',
+  target: 'node26',
   logLevel: 'warning',
 };
 const { outputFiles, metafile } = await build({

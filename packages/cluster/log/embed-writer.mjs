@@ -11,7 +11,7 @@ const { outputFiles } = buildSync({
   minify: true,
   format: 'iife',
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   write: false,
 });
 const file = join(directory, 'writer-program.js');

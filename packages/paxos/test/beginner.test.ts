@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { single } from '@synod/spec';
 import { key } from '@synod/tla';
 import { C, ChosenAt, chosen, IncreaseMaxBal } from '@synod/voting';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Init, Next, Paxos, Phase1a, Phase1b, Phase2a, TypeOK, V } from '../src/index.js';
 

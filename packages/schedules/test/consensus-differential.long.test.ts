@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { modelSettings } from '@synod/state-space/node/internal';
 import { temporaryDir } from '@synod/testing';
 import { type TraceReport, validateTraces } from '@synod/validate';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { LoggedEvent } from '../src/events.js';
 import { openValidator } from '../src/specifications.js';
@@ -12,7 +12,7 @@ import { type Line, protocols } from './consensus-runs.js';
 const members = ['a', 'b', 'c'];
 const quorum = fc.shuffledSubarray(members, { minLength: 2 });
 const edit = fc.tuple(fc.constantFrom('drop', 'copy', 'move'), fc.nat(), fc.nat());
-const cases = fc.sample(
+const cases = await fc.sample(
   fc.tuple(quorum, quorum, fc.constantFrom('x', 'x', 'y'), fc.array(edit, { maxLength: 2 })),
   { seed: 1, numRuns: 150 },
 );

@@ -133,7 +133,7 @@ it.each<[string, ScheduleScenario, Waiver]>([
 
 it('ends a loop that waits for the clock', async () => {
   const result = check(() => {
-    for (const end = Date.now() + 5; Date.now() < end; );
+    for (const end = Date.now() + 5; Date.now() < end;);
   });
   expect(await outcome(result)).toMatch(located);
 });

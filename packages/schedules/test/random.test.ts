@@ -26,7 +26,7 @@ it.each<[string, ScheduleScenario]>([
   [
     'polls until a timeout',
     async ({ pause }) => {
-      for (const signal = AbortSignal.timeout(50); !signal.aborted; ) await pause('poll');
+      for (const signal = AbortSignal.timeout(50); !signal.aborted;) await pause('poll');
     },
   ],
   [

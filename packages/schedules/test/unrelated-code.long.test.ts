@@ -1,7 +1,7 @@
 // An idle interval, a log line or a reading of the clock must neither hide an order nor add an impossible one.
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import type { ScheduleScenario } from '../src/index.js';
 import { expectReplayableFailure, orders, type Program, silenceWarnings } from './steps.js';
@@ -47,7 +47,7 @@ function programOf(chains: readonly (readonly number[])[], added: readonly Noise
 
 it('adding unrelated code to a failing scenario never makes it pass', async () => {
   vi.spyOn(console, 'info').mockImplementation(() => undefined);
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.tuple(chain, chain),
     fc.array(noise, { minLength: 1, maxLength: 2 }),
     fc.nat(),

@@ -69,7 +69,7 @@ export function randomRun(
   const system = instantiate(specification, Object.fromEntries(declared));
   const events: object[] = [];
   let [state] = system.init();
-  for (let enabled = [...system.next(state)]; enabled.length > 0 && events.length < 8 * ballots; ) {
+  for (let enabled = [...system.next(state)]; enabled.length > 0 && events.length < 8 * ballots;) {
     const action = pick([...new Set(enabled.map((next) => next.action))]);
     const next = pick(enabled.filter((other) => other.action === action));
     state = next.state;

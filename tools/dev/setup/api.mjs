@@ -129,8 +129,8 @@ function extract(entry, outputDir, bundledPackages) {
 function configuration({ dir, declarations, report }, outputDir, bundledPackages) {
   const projectDir = join(root, dir);
   const options = {
-    target: 'ES2023',
-    lib: ['ES2023'],
+    target: 'ES2025',
+    lib: ['ESNext'],
     module: 'NodeNext',
     moduleResolution: 'NodeNext',
     strict: true,

@@ -1,5 +1,5 @@
 import { key } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
@@ -48,7 +48,7 @@ describe('generated specifications and traces', () => {
   });
 
   it('are shown with the correct verdict, and can be stepped through', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       cases,
       async ({ names, action, count, log, entry, hasProcesses, diverges }) => {
         const files = {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { escapeInvisible } from '@synod/conformance/text';
 import { key } from '@synod/tla';
 import { validateTraces } from '@synod/validate';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { observedRun } from '../src/run/given-run.js';
 import { sharingTexts, withSharedTexts } from '../src/shared-texts.js';
@@ -28,7 +28,7 @@ const edited = (root: string, file: string): Workspace => {
 const executions = join(import.meta.dirname, '../../../traces/executions');
 
 describe('a link', () => {
-  it('carries any run, switches and expressions, with the files', () => {
+  it('carries any run, switches and expressions, with the files', async () => {
     const text = fc.string({ unit: 'grapheme' });
     const fields = fc.record({
       path: fc.array(text).map((labels) => ['0', ...labels]),
@@ -43,7 +43,7 @@ describe('a link', () => {
       opening(bank),
       opening(bank, bankTrace),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(opened, fields, (files, run) => {
         const workspace = { ...files, ...run };
         expect(follow(linkTo('logs', workspace, library))).toMatchObject(workspace);

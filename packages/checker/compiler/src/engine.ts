@@ -172,7 +172,7 @@ export class RestartSearch extends Error {
  * to change.
  */
 export function withSearchEngine<Result>(engine: Engine, work: (engine: Engine) => Result): Result {
-  for (let createEngine = engine.forSearch ?? ((): Engine => engine); ; ) {
+  for (let createEngine = engine.forSearch ?? ((): Engine => engine); ;) {
     try {
       return work(createEngine());
     } catch (error) {

@@ -13,7 +13,7 @@ const withBigInts = (a: number, b: number, f: (a: bigint, b: bigint) => bigint):
 describe('for all operands', () => {
   it('arithmetic is exact', async () => {
     const spec = await moduleOf('Sum == x + y\nDifference == x - y\nProduct == x * y\nLess == x < y');
-    assert(
+    await assert(
       property(integers, integers, (x, y) => {
         const valueOf = (name: string): string => key(spec.evaluate(name, { x, y }));
         expect(valueOf('Sum')).toBe(withBigInts(x, y, (a, b) => a + b));
@@ -26,7 +26,7 @@ describe('for all operands', () => {
 
   it('\\div and % are the quotient and the remainder', async () => {
     const spec = await moduleOf('Law == /\\ x = y * (x \\div y) + (x % y)\n       /\\ x % y \\in 0..(y - 1)');
-    assert(
+    await assert(
       property(integers, integer({ min: 1, max: 1000 }), (x, y) => {
         expect(spec.evaluate('Law', { x, y })).toBe(true);
       }),
@@ -42,7 +42,7 @@ describe('for all operands', () => {
       /\\ (x \\cup y) \\X x = {<<a, b>> : a \\in x \\cup y, b \\in x}
       /\\ \\A f \\in [x -> {1, 2}] : DOMAIN f = x /\\ f \\in [x -> Nat]
       /\\ Cardinality([x -> {1, 2}]) = 2 ^ Cardinality(x)`);
-    assert(
+    await assert(
       property(sets, sets, (x, y) => {
         expect(spec.explainValue('Laws', { x, y }).holds).toBe(true);
       }),
@@ -54,7 +54,7 @@ describe('for all operands', () => {
     const spec = await moduleOf(
       "A == \\/ /\\ \\E a \\in x : a > 0 /\\ x' = x \\ {a}\n        /\\ UNCHANGED y\n     \\/ \\A b \\in y : b > 1 => y' = {b}",
     );
-    assert(
+    await assert(
       property(sets, sets, sets, sets, (x, y, x1, y1) => {
         const [before, after] = [
           { x, y },

@@ -148,7 +148,7 @@ it("fails if a run exceeds fast-check's timeout", async () => {
 
 it('driven sends native values, and fails with events', async () => {
   await fc.assert(driven(lamps, lampsAdapter()));
-  const { cause } = await errorOf(fc.assert(driven(lamps, lampsAdapter(1))));
+  const { cause } = await errorOf(await fc.assert(driven(lamps, lampsAdapter(1))));
   expect(cause).toMatchObject({ code: 'diverges', events: [{ type: 'Light', chosen: new Set([0, 1]) }] });
   expect(() => driven(lamps, lampsAdapter(), { timeoutMs: 1 } as object)).toThrow('timeoutMs');
 });
@@ -248,7 +248,7 @@ Next == Turn \/ LockOut
     expect(await unchecked(model, adapter)).toEqual(['the effect of LockOut: uncompared-action']);
     const options = { deny: ['uncompared-action'] } as const;
     await expect(assertDriven(model, adapter, options)).rejects.toThrow('LockOut');
-    const { cause } = await errorOf(fc.assert(driven(model, adapter, options)));
+    const { cause } = await errorOf(await fc.assert(driven(model, adapter, options)));
     expect(cause).toMatchObject({ code: 'inconclusive' });
   });
 

@@ -253,7 +253,7 @@ function checkRevisions(
     const spans = subhistories.flatMap((object) => object.spans);
     return { subhistories, windows: revisionWindows(spans, placed, model) };
   };
-  for (let groups = all.map((object) => groupOf([object], placedBySubhistory.get(object.spans) ?? [])); ; ) {
+  for (let groups = all.map((object) => groupOf([object], placedBySubhistory.get(object.spans) ?? [])); ;) {
     const windows = groups.flatMap((group) => group.windows.map((window) => ({ ...window, group })));
     const conflicting = new Set(
       findOversubscribed(windows, revisions.usedRevisions).map(({ group }) => group),

@@ -118,11 +118,11 @@ class Shrinker {
   /** Removes as many operations as possible: large chunks first, and the oldest first. */
   shrink(subset: readonly SpanWithValues[]): Counterexample {
     let rest = subset.toSorted((a, b) => a.to - b.to);
-    for (let size = Math.ceil(rest.length / 2); size > 0; ) {
+    for (let size = Math.ceil(rest.length / 2); size > 0;) {
       const before = rest.length;
       // Only the last pass, one operation at a time, proves minimality.
       this.#inconclusive = 0;
-      for (let index = 0; index < rest.length && !this.#isExhausted; ) {
+      for (let index = 0; index < rest.length && !this.#isExhausted;) {
         const reduced = rest.toSpliced(index, size);
         if (reduced.length > 0 && this.isViolation(reduced)) rest = reduced;
         else index += size;
@@ -160,7 +160,7 @@ class Shrinker {
     let unrelated = this.#spans.filter((span) => span.to >= start && !members.has(span));
     if (this.#appendsStrings) return unrelated;
     const related: SpanWithValues[] = [];
-    for (let size = -1; size < related.length; ) {
+    for (let size = -1; size < related.length;) {
       size = related.length;
       const stillUnrelated: SpanWithValues[] = [];
       for (const span of unrelated) {

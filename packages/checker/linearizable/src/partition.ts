@@ -59,7 +59,7 @@ class UnionFind {
     for (let parent = this.#parents.get(root); parent !== undefined; parent = this.#parents.get(root))
       root = parent;
     // Path compression.
-    for (let node = name; node !== root; ) {
+    for (let node = name; node !== root;) {
       const parent = this.#parents.get(node) as string;
       this.#parents.set(node, root);
       node = parent;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import {
   checkLinearizability,
@@ -155,7 +155,7 @@ it('patches no collection while the model runs', () => {
   expect(seen.size).toBe(4);
 });
 
-it('agrees with a keyed model, and never passes wrongly if the presumption is false', () => {
+it('agrees with a keyed model, and never passes wrongly if the presumption is false', async () => {
   const hidden = (n: number): Counter =>
     new (class {
       get n() {
@@ -173,7 +173,7 @@ it('agrees with a keyed model, and never passes wrongly if the presumption is fa
   };
   const values = fc.array(fc.nat(3), { minLength: 2, maxLength: 3 });
   let presumed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.nat(3), (starts, start) => {
       const adds = together('add', range(4));
       const history = [...together('set', starts), ...adds, ...adds, ...call('get', null, start + 12)];

@@ -15,9 +15,9 @@ function violates({ graph, atoms, given, property }: SmallClaim, lasso: Lasso): 
 }
 
 describe('temporalChecker', () => {
-  it('agrees with a brute-force search of short lassos on random formulas', () => {
+  it('agrees with a brute-force search of short lassos on random formulas', async () => {
     let [held, failed] = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(smallClaims, (claim) => {
         const verdict = temporalChecker(claim.graph, claim.atoms)(claim);
         if (verdict.holds) held++;

@@ -30,9 +30,9 @@ function problem(
 }
 
 describe('findLasso', () => {
-  it('agrees with a brute-force search, including the length of the prefix', () => {
+  it('agrees with a brute-force search, including the length of the prefix', async () => {
     let [held, failed, stuttered] = [0, 0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(smallProblems, (small) => {
         const verdict = findLasso(small);
         const expected = shortestPrefixByBruteForce(small);

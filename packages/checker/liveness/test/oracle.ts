@@ -48,7 +48,7 @@ function relax(
   const distances = new Map<number, number>();
   for (const [state, distance] of Object.entries(start))
     if (isAllowed(Number(state))) distances.set(Number(state), distance);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { from, to } of allowedSteps(problem)) {
       const distance = (distances.get(from) ?? Number.POSITIVE_INFINITY) + 1;

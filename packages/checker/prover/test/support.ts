@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadModules } from '@synod/compiler';
 import { lowerTheory } from '@synod/compiler/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Source } from '../dist/diagnose.js';
 import { type ProofResult, type ProveOptions, prove, type TheoremResult } from '../dist/index.js';
 
@@ -63,6 +63,6 @@ export type Pick = <Item>(items: readonly Item[]) => Item;
 
 /** Picks items at random, with the seed in SYNOD_SEED. */
 export function createPicker(): Pick {
-  const [numbers] = fc.sample(fc.noBias(fc.infiniteStream(fc.nat())), 1);
+  const [numbers] = fc.sample(fc.noBias(fc.iterator(fc.nat(), { minLength: Infinity })), 1);
   return <Item>(items: readonly Item[]) => items[(numbers?.next().value as number) % items.length] as Item;
 }

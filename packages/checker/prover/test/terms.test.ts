@@ -1,5 +1,5 @@
 // The simplifying constructors and the rewritings of terms are compared with terms that are built as they are written.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { splitGoal } from '../dist/proof/strategies.js';
 import { toClauses } from '../dist/smt/clauses.js';
@@ -101,7 +101,7 @@ test('the comparison tells terms apart', () => {
   expect(isSatisfiable([forAll, plain('not', forEach)], elements)).toBe(false);
 });
 
-test('simplified arithmetic has the same value', () => {
+test('simplified arithmetic has the same value', async () => {
   const sum = node('+', smt.add, integerTerm(0), numbers(-1, 1));
   const terms = fc.oneof(
     integerTerm(2),
@@ -109,7 +109,7 @@ test('simplified arithmetic has the same value', () => {
     node('<=', smt.atMost, integerTerm(1), integerTerm(1)),
     node('=', smt.equals, integerTerm(1), integerTerm(1)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(terms, (pair) => areEqual(pair.plain, pair.built, integers)),
     { numRuns: runs(400) },
   );
@@ -131,8 +131,8 @@ test('constants are folded only where the result is exact', () => {
     expect(term).not.toBeTypeOf('number');
 });
 
-test('a rearranged equation has the same solutions', () => {
-  fc.assert(
+test('a rearranged equation has the same solutions', async () => {
+  await fc.assert(
     fc.property(integerTerm(2), integerTerm(1), (a, b) =>
       areEqual(plain('=', a.plain, b.plain), linearEquation(a.built, b.built, x), integers),
     ),
@@ -140,15 +140,15 @@ test('a rearranged equation has the same solutions', () => {
   );
 });
 
-test('a simplified formula has the same value', () => {
-  fc.assert(
+test('a simplified formula has the same value', async () => {
+  await fc.assert(
     fc.property(formula(3), (pair) => areEqual(pair.plain, pair.built, elements)),
     often,
   );
 });
 
-test('substitution does not capture a variable', () => {
-  fc.assert(
+test('substitution does not capture a variable', async () => {
+  await fc.assert(
     fc.property(formula(2), (pair) => {
       const expected = plainQuantifier('exists', [u], plain('and', plain('=', u, v), pair.plain));
       return areEqual(expected, smt.substitute(pair.built, new Map([[u, v]])), elements);
@@ -195,15 +195,15 @@ test('strings with the same hash are different values', () => {
   expect(smt.equals(a, { ...a })).toBe(true);
 });
 
-test('the parts of a goal add up to the goal', () => {
-  fc.assert(
+test('the parts of a goal add up to the goal', async () => {
+  await fc.assert(
     fc.property(node('and', smt.and, formula(1), node('or', smt.or, formula(3), formula(2))), (pair) =>
       areEqual(pair.plain, plain('and', true, ...splitGoal(pair.built)), elements),
     ),
   );
 });
 
-test('clauses are satisfiable exactly if the formula is', () => {
+test('clauses are satisfiable exactly if the formula is', async () => {
   // Most formulas are satisfiable, so the relation is fixed first.
   const constants = [smt.literal('S', 'a'), smt.literal('S', 'b')];
   const cells = smt.cartesianProduct([constants, constants]).map((args) => smt.apply(relation, args));
@@ -214,7 +214,7 @@ test('clauses are satisfiable exactly if the formula is', () => {
   const conjunction = node('and', smt.and, related, node('not', smt.not, formula(0)));
   const bodies = fc.oneof(formula(1), node('or', smt.or, conjunction, conjunction, conjunction));
   const prefix = fc.constantFrom('forall', 'exists');
-  fc.assert(
+  await fc.assert(
     fc.property(relations, prefix, prefix, bodies, (facts, outer, inner, { built }) => {
       const closed = smt.quantifier(outer, [u], smt.quantifier(inner, [v], built));
       return (

@@ -13,8 +13,8 @@ const graphs = fc.integer({ min: 1, max: 8 }).chain((size) => {
   });
 });
 
-it('two states share a component iff each is reachable from the other, even when the finder is reused', () => {
-  fc.assert(
+it('two states share a component iff each is reachable from the other, even when the finder is reused', async () => {
+  await fc.assert(
     fc.property(graphs, ({ size, steps, first, second }) => {
       const builder = new GraphBuilder('Small', ['x']);
       for (let state = 0; state < size; state++) builder.state([state]);
@@ -41,7 +41,7 @@ it('two states share a component iff each is reachable from the other, even when
 /** The transitive closure of the edges, as "from to" strings. */
 function closure(steps: readonly (readonly [number, string, number])[]): ReadonlySet<string> {
   const reachable = new Set(steps.map(([from, , to]) => `${from} ${to}`));
-  for (let size = -1; size !== reachable.size; ) {
+  for (let size = -1; size !== reachable.size;) {
     size = reachable.size;
     for (const pair of reachable) {
       const [from, via] = pair.split(' ');

@@ -39,8 +39,8 @@ const tuples = fc.array(fc.tuple(fc.integer({ min: -2, max: 4 }), fc.integer(), 
   maxLength: 300,
 });
 
-it('TupleTable agrees with a Map of strings', () => {
-  fc.assert(
+it('TupleTable agrees with a Map of strings', async () => {
+  await fc.assert(
     fc.property(tuples, (added) => {
       const table = new TupleTable(3);
       const numbers = new Map<string, number>();

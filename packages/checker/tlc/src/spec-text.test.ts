@@ -22,9 +22,9 @@ describe('withoutComments', () => {
     expect(withoutComments('a "EXTENDS b" c', { strings: 'blank' })).toBe('a             c');
   });
 
-  it('preserves line lengths', () => {
+  it('preserves line lengths', async () => {
     const token = fc.constantFrom('(*', '*)', '\\*', '"', '\n', 'a', ' ', '\\');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(token), (tokens) => {
         const text = tokens.join('');
         expect(lengths(withoutComments(text, { strings: 'blank' }))).toEqual(lengths(text));

@@ -7,8 +7,7 @@ import { originsProgram, parseOrigins, type TokenOrigin } from './translation-or
 
 /** The module with a new translation, or the translator's error message. */
 export type TranslatorOutput =
-  | { readonly text: string; readonly origins: readonly TokenOrigin[] }
-  | { readonly error: string };
+  { readonly text: string; readonly origins: readonly TokenOrigin[] } | { readonly error: string };
 
 export interface TranslatorOptions {
   /** Adds missing labels instead of reporting them. It has no effect on an algorithm that has all of them. */

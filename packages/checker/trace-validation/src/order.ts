@@ -293,7 +293,7 @@ function assertAcyclic({ counts, event, needs: predecessorsOf }: EventOrder): vo
     predecessorsOf(process, cut[process] as number).findIndex(
       (count, other) => count > (cut[other] as number),
     );
-  for (let moved = true; moved; ) {
+  for (let moved = true; moved;) {
     moved = false;
     for (let process = 0; process < counts.length; process++) {
       while ((cut[process] as number) < (counts[process] as number) && blockerOf(process) === -1) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 // Arbitraries for valid and almost valid trace lines. They never use the key __proto__ in a value, because zod does not
 // validate that key and readPattern does.

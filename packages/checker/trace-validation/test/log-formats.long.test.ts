@@ -1,5 +1,5 @@
 // The way in which a run is logged must not change its verdict, except to inconclusive where information is lost.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { validateLock } from './lock.js';
 import { type LoggedMessage, loggers, systems, writeLog } from './log-writers.js';
@@ -50,7 +50,7 @@ describe.each(combinations)('$format messages through $name', ({ system, format,
     ['a correct run never diverges, whatever is lost', correctRun, true, ['conforms', 'could not tell']],
   ])('%s', async (_, run, isLossy, verdicts) => {
     const inputs = fc.tuple(messages(run, isLossy), fc.constantFrom(...system.mappings), fc.nat(9));
-    const property = fc.asyncProperty(inputs, async ([logged, [fields, path], tenths]) => {
+    const property = fc.property(inputs, async ([logged, [fields, path], tenths]) => {
       const layout = path === '$' ? { format } : { ...fields, decode: { [path]: format } };
       const source = writeLog(logged, logger, system, tenths / 10);
       const { verdict, records } = await validateLock({ ...layout, lines: logger.rules(path) }, source);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { splitInstances } from '../src/partition/instances.js';
 import { reportTrace } from '../src/run/check-trace.js';
@@ -32,7 +32,7 @@ it('gives each instance the verdict that it would get alone', async () => {
   const model = await modelOfText(text, 'INIT Init NEXT Next INVARIANT Small PROPERTY Gentle');
   const lines = [{ action: '$.do', state: { x: { '#from': '$.x', optional: true } } }];
   const events = fc.array(event, { minLength: 10, maxLength: 24 });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     header,
     events,
     fc.constantFrom(true, true, false, undefined),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import { modelOfText, partitionedTrace, traceOfLines } from './text-model.js';
@@ -134,7 +134,7 @@ describe('an enforced property', () => {
     const model = await open(`PROPERTY ${names}`);
     const seen = new Set<string>();
     const amounts = fc.array(fc.constantFrom(undefined, 1, 1, -1, 2), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom([0], [0], [0, 1]), amounts, (starts, logged) => {
         let paths: number[][] = starts.map((n) => [n]);
         for (const k of logged) {

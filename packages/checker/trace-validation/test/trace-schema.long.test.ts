@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { InputError } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { random, runs } from '../../tla/fuzz/random.js';
@@ -75,7 +75,7 @@ describe('the zod schema, the published schema and the reader agree', () => {
     ['events', eventLines, eventSchema(z, values), isEvent, readEvent],
   ] as const;
 
-  it.each(cases)('on %s', (_, lines, schema, matchesPublishedSchema, read) => {
+  it.each(cases)('on %s', async (_, lines, schema, matchesPublishedSchema, read) => {
     const counts = { read: 0, refused: 0 };
     const property = fc.property(lines, (line) => {
       // Round-trip through JSON, as if read from a file.
@@ -86,7 +86,7 @@ describe('the zod schema, the published schema and the reader agree', () => {
       if (accepted) counts.read += 1;
       else counts.refused += 1;
     });
-    fc.assert(property, { numRuns: runs(200) });
+    await fc.assert(property, { numRuns: runs(200) });
     // The lines are useful only if both outcomes occur.
     expect(Math.min(counts.read, counts.refused)).toBeGreaterThan(10);
   });

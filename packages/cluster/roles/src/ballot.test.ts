@@ -19,13 +19,13 @@ describe('nextBallot', () => {
     expect(nextBallot(cluster, proposer, above)).toBe(ballot);
   });
 
-  it("is the proposer's lowest ballot above the given one", () => {
+  it("is the proposer's lowest ballot above the given one", async () => {
     const cases = fc.record({
       count: fc.integer({ min: 1, max: 9 }),
       offset: fc.nat(8),
       above: fc.integer({ min: -1, max: 1e9 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ count, offset, above }) => {
         const proposers = Array.from({ length: count }, (_, i) => `p${i}`);
         const proposerIndex = offset % count;

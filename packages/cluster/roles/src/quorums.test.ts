@@ -88,8 +88,8 @@ const anyQuorums: fc.Arbitrary<Quorums> = fc.oneof(
 const valid = anyQuorums.filter((quorums) => validateQuorums(quorums, names).length === 0);
 
 describe('in every valid quorum system', () => {
-  it('any two quorums intersect', () => {
-    fc.assert(
+  it('any two quorums intersect', async () => {
+    await fc.assert(
       fc.property(valid, subset, subset, (quorums, members, otherSubset) => {
         const system = quorumSystem(quorums, names);
         fc.pre(system.isQuorum(new Set(members)) && system.isQuorum(new Set(otherSubset)));
@@ -98,8 +98,8 @@ describe('in every valid quorum system', () => {
     );
   });
 
-  it('the quorums are exactly the supersets of the minimal ones', () => {
-    fc.assert(
+  it('the quorums are exactly the supersets of the minimal ones', async () => {
+    await fc.assert(
       fc.property(valid, subset, (quorums, members) => {
         const system = quorumSystem(quorums, names);
         const all = system.smallest();
@@ -115,8 +115,8 @@ describe('in every valid quorum system', () => {
     );
   });
 
-  it('quorumAmong finds a minimal quorum if there is one', () => {
-    fc.assert(
+  it('quorumAmong finds a minimal quorum if there is one', async () => {
+    await fc.assert(
       fc.property(valid, subset, (quorums, members) => {
         const system = quorumSystem(quorums, names);
         const minimal = quorumAmong(system, members);

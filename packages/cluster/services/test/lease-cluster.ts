@@ -68,7 +68,7 @@ export class LeaseCluster {
   }
 
   async advance(ms: number): Promise<void> {
-    for (const end = this.nowMs + ms; this.nowMs < end; ) {
+    for (const end = this.nowMs + ms; this.nowMs < end;) {
       this.nowMs += tickMs;
       for (const id of this.#members.keys()) this.#catchUp(id).expiry.tick();
       // Let the proposals complete.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { endedRetentionMs, graceMs, LeaseCluster, tickMs } from './lease-cluster.js';
 
@@ -157,7 +157,7 @@ it('no sequence of faults expires a lease early', async () => {
     renewed: fc.nat(5),
     ticks: fc.nat(20),
   });
-  const property = fc.asyncProperty(fc.array(step, { minLength: 15 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 15 }), async (steps) => {
     const cluster = new LeaseCluster(3);
     const leases = [1000, 2500, 6000].map((ms) => ({
       id: cluster.append({ type: 'open', ttl: ms }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StateMachine } from '../src/index.js';
 import { encodeEntry } from '../src/protocol/entry.js';
@@ -27,7 +27,7 @@ afterEach(() => {
 describe('the commands of a session', () => {
   it('execute exactly once and in order, whatever messages are lost', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.infiniteStream(fc.integer({ min: 0, max: 9 })), async (randoms) => {
+      fc.property(fc.iterator(fc.integer({ min: 0, max: 9 }), { minLength: Infinity }), async (randoms) => {
         const service = memoryService(list);
         const client = clientOf(service, { timeout: 1e9 });
         const next = (): number => randoms.next().value as number;

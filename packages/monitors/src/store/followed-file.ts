@@ -134,7 +134,7 @@ function versionOf({ ino, size, mtimeNs, ctimeNs, ctimeMs }: BigIntStats): strin
 /** The CRC-32 of a file's first bytes. Undefined if the file is shorter. */
 function checksumOf(descriptor: number, length: number): number | undefined {
   let checksum = 0;
-  for (let offset = 0; offset < length; ) {
+  for (let offset = 0; offset < length;) {
     const count = readSync(descriptor, buffer, 0, Math.min(buffer.length, length - offset), offset);
     if (count === 0) return undefined;
     checksum = crc32(buffer.subarray(0, count), checksum);

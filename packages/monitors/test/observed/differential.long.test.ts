@@ -2,7 +2,7 @@
 
 import { readExecutionSync } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { EntryTable } from '../../src/observed/entry-table.js';
 import { observedLog } from '../../src/observed/log/specification.js';
@@ -34,7 +34,7 @@ const slow = 1_800_000;
 /** The fixed seeds reach every rule. SYNOD_RUNS adds random ones. */
 const seeds = [
   ...Array.from({ length: 16 }, (_, seed) => seed),
-  ...fc.sample(fc.noBias(fc.nat()), Math.max(0, (fc.readConfigureGlobal().numRuns ?? 0) - 100) / 4),
+  ...(await fc.sample(fc.noBias(fc.nat()), Math.max(0, (fc.readConfigureGlobal().numRuns ?? 0) - 100) / 4)),
 ];
 
 interface Run {

@@ -126,7 +126,7 @@ export function* generatedRun({
         });
       });
     }
-    for (let busy = nodes.filter(({ inbox }) => inbox.length > 0); busy.length > 0; ) {
+    for (let busy = nodes.filter(({ inbox }) => inbox.length > 0); busy.length > 0;) {
       const node = busy[pick(busy.length)] as Node;
       const message = node.inbox.shift();
       for (const [process, count] of Object.entries(message?.clock ?? {}))

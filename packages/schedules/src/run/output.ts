@@ -38,7 +38,7 @@ function bytesOf([data, second, third]: readonly unknown[]): Buffer {
 
 /** A short write would make the program's next steps depend on the reader of a pipe. */
 function writeAll(descriptor: number, bytes: Buffer): void {
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     try {
       written += fs.writeSync(descriptor, bytes, written);
     } catch (error) {

@@ -25,7 +25,7 @@ export async function* allSchedules(
 ): AsyncGenerator<Run> {
   let covered = -1;
   let previousSize = 0;
-  for (let limit = 0; ; ) {
+  for (let limit = 0; ;) {
     let size = 0;
     let isPruned = false;
     for (let plan: Plan | undefined = { rules, pick: () => 0 }; plan !== undefined; size++) {
@@ -107,7 +107,7 @@ export async function executeInTime(
   execute: Execute,
   isFinal: (run: Run) => boolean,
 ): Promise<Run> {
-  for (let run = await execute(plan); ; ) {
+  for (let run = await execute(plan); ;) {
     const retimed = retimedPlan(run, plan.pick);
     if (retimed === undefined || isFinal(run)) return run;
     const next = await execute(retimed);

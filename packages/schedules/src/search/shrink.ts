@@ -25,7 +25,7 @@ export async function shrink(
     const before = best;
     // This gives each overlapping task its own turn.
     await improves(namesOf(best).map((name) => name.replace(/ \+\d+$/, '')));
-    for (let start = 0; mayTry() && start < namesOf(best).length; )
+    for (let start = 0; mayTry() && start < namesOf(best).length;)
       if (!(await improves(namesOf(best).toSpliced(start, size)))) start += size;
     if (size <= 1 && best === before) break;
   }

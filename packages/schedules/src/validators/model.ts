@@ -153,7 +153,10 @@ export class ModelValidator implements Validator {
     if (states?.length === 1) this.#states.add(states[0] as number);
     this.#actions.add(event.parsed.action);
     const key = `${progress.frontier} ${progress.safeFrontier}`;
-    const to = getOrCreate(this.#positions, key, () => ({ progress, next: new WeakMap() }));
+    const to = getOrCreate(this.#positions, key, () => ({
+      progress,
+      next: new WeakMap<LoggedEvent, Position>(),
+    }));
     from.next.set(event, to);
     return to;
   }

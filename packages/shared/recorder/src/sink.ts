@@ -96,7 +96,7 @@ export function createSink(
     write(lines) {
       try {
         file ??= files.open(path);
-        for (let rest: Uint8Array = Buffer.from(lines); rest.length > 0; ) {
+        for (let rest: Uint8Array = Buffer.from(lines); rest.length > 0;) {
           const written = files.write(file, rest);
           if (written <= 0) throw new Error('no bytes were written');
           rest = rest.subarray(written);
@@ -166,10 +166,10 @@ export function rewriteAtomically(path: string, length: number): void {
 /** Avoids `copyFileSync`, which may create a reflink that shares the original's disk blocks. */
 function copy(from: number, to: number, length: number): void {
   const chunk = Buffer.alloc(chunkBytes);
-  for (let remaining = length; remaining > 0; ) {
+  for (let remaining = length; remaining > 0;) {
     const size = readSync(from, chunk, 0, Math.min(remaining, chunkBytes), null);
     if (size === 0) throw new Error('the file was truncated');
-    for (let offset = 0; offset < size; ) offset += writeSync(to, chunk, offset, size - offset);
+    for (let offset = 0; offset < size;) offset += writeSync(to, chunk, offset, size - offset);
     remaining -= size;
   }
 }

@@ -31,8 +31,7 @@ export type Target = Model | TraceValidator;
  * specification written in TypeScript, `spec` a compiled TLA+ specification, and `tlc` runs TLC.
  */
 export type EngineChoice =
-  | ({ readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target } & OwnCfg)
-  | TlcChoice;
+  ({ readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target } & OwnCfg) | TlcChoice;
 
 /** Set if the model is the user's. */
 type OwnCfg = Pick<TraceReport, 'cfg'>;

@@ -103,7 +103,7 @@ export function merge(
   };
   // Every client may have a short lane of its own, which later rounds must not pay for.
   const unfinished = new Set(lanes.keys());
-  for (let before = -1; before < matched; ) {
+  for (let before = -1; before < matched;) {
     before = matched;
     for (const lane of unfinished) {
       for (let line = nextOf(lane); line !== undefined; line = nextOf(lane)) {

@@ -1,5 +1,5 @@
 import { payloadJson, readTrace, type TraceEvent } from '@synod/trace-validation/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createArchive } from './event-archive.js';
 
@@ -58,7 +58,7 @@ it('restores the events that were added so far', async () => {
     maxLength: 4,
   });
   await fc.assert(
-    fc.asyncProperty(additions, async (parts) => {
+    fc.property(additions, async (parts) => {
       const archive = createArchive();
       const all: TraceEvent[] = [];
       for (const [lines, file, fields] of parts) {
@@ -73,7 +73,7 @@ it('restores the events that were added so far', async () => {
 });
 
 it('restores events from several compressed blocks', async () => {
-  const events = await eventsOf(fc.sample(line, { numRuns: 700, seed: 1 }), 'log');
+  const events = await eventsOf(await fc.sample(line, { numRuns: 700, seed: 1 }), 'log');
   const archive = createArchive();
   for (let start = 0; start <= events.length; start += 50) archive.add(events.slice(start, start + 50));
   expect(archive.read()).toEqual(events);

@@ -69,7 +69,7 @@ export function networkRun(seed: number, bug?: Bug, length = 40) {
         send(node, leader, () => onPromise(vote));
       });
   };
-  for (let ballot = 0; events.length < length; ) {
+  for (let ballot = 0; events.length < length;) {
     if (inFlight.length === 0 || below(15) === 0) prepare(nodes[below(5)] as Node, (ballot += 1 + below(9)));
     else inFlight.splice(below(inFlight.length), 1)[0]?.();
   }

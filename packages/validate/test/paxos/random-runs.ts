@@ -1,6 +1,6 @@
 // Short runs with slots, PromiseAll and Configure, of which many break a rule.
 import { writeFiles } from '@synod/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { acceptors, type Line } from './traces.js';
 
 export const ballots = [
@@ -44,7 +44,7 @@ const run = fc
     return lines;
   });
 
-export const runs = fc.sample(run, { seed: 1, numRuns: 200, unbiased: true });
+export const runs = await fc.sample(run, { seed: 1, numRuns: 200, unbiased: true });
 
 export function withTuple([action, node, ...rest]: Line): Line {
   const position = action === 'PromiseAll' ? 0 : 1;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { signatures } from '../../src/paxos/lines.js';
 import { acceptors, check, clocked, type Line, split, trace } from './traces.js';
@@ -46,8 +46,8 @@ function withNames(text: string) {
   return JSON.stringify({ params: named, action, ...rest });
 }
 
-const runs = fc.sample(correctRun, { seed: 1, numRuns: 12, unbiased: true });
-const draws = fc.sample(fc.nat(9999), { seed: 2, numRuns: 9973, unbiased: true });
+const runs = await fc.sample(correctRun, { seed: 1, numRuns: 12, unbiased: true });
+const draws = await fc.sample(fc.nat(9999), { seed: 2, numRuns: 9973, unbiased: true });
 
 it.each(Object.entries({ total: trace, split, clock: clocked('clock'), causal: clocked('causal') }))(
   'no torn line turns a correct run into a violation (%s)',

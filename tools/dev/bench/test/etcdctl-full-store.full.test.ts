@@ -51,7 +51,7 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
     await vi.waitFor(async () => expect(await ctl('lease grant 600')).toContain('granted'), waitOptions);
     const endpoints = members.initial.map(({ address }) => address).join(',');
     expect(await synod(['kv', 'quota', '500000', '--endpoints', endpoints])).toMatchObject({ status: 0 });
-    for (let count = 0; (await put(`event/${count}`)) === 'OK'; ) count += 1;
+    for (let count = 0; (await put(`event/${count}`)) === 'OK';) count += 1;
     expect(await ctl('alarm list')).toContain('NOSPACE');
 
     let [revision, printed] = ['', ''];

@@ -186,7 +186,7 @@ const bindings = ({ name }: Declaration): readonly string[] =>
 /** The nearest enclosing parameter or variable with this name. */
 function declarationOf(identifier: ts.Identifier): Declaration | undefined {
   const declares = (declaration: Declaration): boolean => bindings(declaration).includes(identifier.text);
-  for (let scope: ts.Node = identifier; !ts.isSourceFile(scope); ) {
+  for (let scope: ts.Node = identifier; !ts.isSourceFile(scope);) {
     scope = scope.parent;
     const statements = ts.isBlock(scope) || ts.isSourceFile(scope) ? scope.statements : [];
     const variables = [...statements]

@@ -45,7 +45,7 @@ it('validates traces against a state graph', async () => {
   expect([singleFlip]).toCover(model, { actions: 100, states: 100, steps: 50 });
   expect([singleFlip]).not.toCover(model, { steps: 51 });
   const labels = new Set<string>();
-  const property = fc.asyncProperty(behaviours(model), async ({ steps }) => {
+  const property = fc.property(behaviours(model), async ({ steps }) => {
     for (const { action } of steps) labels.add(action);
   });
   await fc.assert(property, { numRuns: 20 });

@@ -10,7 +10,7 @@ export function convertApi(app: Application, root: string): ProjectReflection {
     file: join(root, dir, types),
   }));
   const { options } = TypeScript.convertCompilerOptionsFromJson(
-    { target: 'ES2023', module: 'NodeNext', strict: true, types: ['node'] },
+    { target: 'ES2025', module: 'NodeNext', strict: true, types: ['node'] },
     root,
   );
   const program = TypeScript.createProgram({ rootNames: files.map(({ file }) => file), options });

@@ -21,8 +21,7 @@ export interface PaxosScenario extends ClusterSetup {
 
 /** A single-decree or replicated-log cluster and its schedule of moves. */
 export type Scenario =
-  | ({ readonly kind: 'paxos' } & PaxosScenario)
-  | ({ readonly kind: 'log' } & LogScenario);
+  ({ readonly kind: 'paxos' } & PaxosScenario) | ({ readonly kind: 'log' } & LogScenario);
 
 const proposers = ['p0', 'p1'];
 

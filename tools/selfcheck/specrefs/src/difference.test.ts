@@ -62,8 +62,8 @@ describe('firstDifference', () => {
   const word = fc.constantFrom('/\\', '\\/', 'a', 'b', '>=', '>', '(', ')', '"1a"', '\\in', "'", '..');
   const words = fc.array(word, { minLength: 1, maxLength: 30 });
 
-  it('ignores whitespace and line breaks', () => {
-    fc.assert(
+  it('ignores whitespace and line breaks', async () => {
+    await fc.assert(
       fc.property(words, fc.array(fc.constantFrom(' ', '   ', '\n', '\n  ')), (text, blanks) => {
         const spaced = text.map((token, index) => `${blanks[index] ?? ' '}${token}`).join('');
         expect(firstDifference(tokens(text.join(' ')), tokens(...spaced.split('\n')))).toBeUndefined();
@@ -71,8 +71,8 @@ describe('firstDifference', () => {
     );
   });
 
-  it('finds any replaced token, and reports its conjunct', () => {
-    fc.assert(
+  it('finds any replaced token, and reports its conjunct', async () => {
+    await fc.assert(
       fc.property(words, fc.nat(), (text, chosen) => {
         const other = (text as readonly string[]).with(chosen % text.length, 'other');
         const difference = firstDifference(tokens(text.join(' ')), tokens(other.join(' ')));
@@ -81,8 +81,8 @@ describe('firstDifference', () => {
     );
   });
 
-  it('finds any deleted token', () => {
-    fc.assert(
+  it('finds any deleted token', async () => {
+    await fc.assert(
       fc.property(words, fc.nat(), (text, chosen) => {
         const shortened = text.toSpliced(chosen % text.length, 1);
         expect(firstDifference(tokens(text.join(' ')), tokens(shortened.join(' ')))).toBeDefined();

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Conjunct } from '@synod/conformance';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { synod } from '../synod.js';
 
@@ -53,7 +53,7 @@ const action = fc
     ([before, update, after]) => `\\E m \\in 0..3 : ${[...before, "x' = m", update, ...after].join(' /\\ ')}`,
   );
 const event = fc.record({ action: fc.constantFrom(0, 1), x: fc.integer({ min: 0, max: 3 }) });
-const samples = fc.sample(fc.tuple(action, action, fc.array(event, { minLength: 6, maxLength: 6 })), {
+const samples = await fc.sample(fc.tuple(action, action, fc.array(event, { minLength: 6, maxLength: 6 })), {
   seed: 38,
   numRuns: 30,
 });

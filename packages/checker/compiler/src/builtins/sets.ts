@@ -247,7 +247,7 @@ function allFunctions(
   if (choices.some(({ length }) => length === 0)) return functions;
   const indices = choices.map(() => 0);
   const items = choices.map(([first]) => first as ConcreteValue);
-  for (let position = 0; position >= 0; ) {
+  for (let position = 0; position >= 0;) {
     functions.push(internFunction(shape, items));
     // Advance like an odometer.
     for (position = choices.length - 1; position >= 0; position--) {

@@ -236,7 +236,7 @@ export class Cursor {
     const oldCount = old[0] as number;
     const count = row[start] as number;
     let hasChanged = false;
-    for (let i = 1, j = 1; i <= oldCount || j <= count; ) {
+    for (let i = 1, j = 1; i <= oldCount || j <= count;) {
       const before = i <= oldCount ? (old[i] as number) : 0;
       const after = j <= count ? (row[start + j] as number) : 0;
       let order = 0;

@@ -175,7 +175,7 @@ export class Facts {
   #rank(slots: number[], slot: number, key: ConcreteValue): void {
     const { ranks, keys } = this;
     let low = 0;
-    for (let high = slots.length; low < high; ) {
+    for (let high = slots.length; low < high;) {
       const middle = (low + high) >> 1;
       if (totalOrder(keys[slots[middle] as number] as ConcreteValue, key) < 0) low = middle + 1;
       else high = middle;

@@ -36,8 +36,7 @@ export interface Side {
  * `\E` variables that make the most conjuncts true.
  */
 export type StepExplanation =
-  | { readonly holds: true }
-  | { readonly holds: false; readonly conjuncts: readonly Conjunct[] };
+  { readonly holds: true } | { readonly holds: false; readonly conjuncts: readonly Conjunct[] };
 
 /** Why a formula is TRUE or FALSE. */
 export interface ValueExplanation {

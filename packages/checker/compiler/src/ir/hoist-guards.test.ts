@@ -55,7 +55,7 @@ it('agrees with the plain evaluator on random properties', async () => {
     'LET n == sent IN (\\E b \\in DOMAIN log : Send(b, n + 1)) \\/ Add',
   );
   const seen = new Set<string | undefined>();
-  for (const [action, send] of sample(tuple(actions, conjuncts), { seed: 1, numRuns: 40 })) {
+  for (const [action, send] of await sample(tuple(actions, conjuncts), { seed: 1, numRuns: 40 })) {
     const [plain, hoisted] = await endings(action, send.join(' /\\ '));
     expect({ action, send, ending: hoisted }).toEqual({ action, send, ending: plain });
     seen.add(plain?.split(' ')[0]);

@@ -109,7 +109,7 @@ export class SharedValues {
   catchUp(): void {
     const table = this.#table;
     if (table === undefined) return;
-    for (const end = table.elementCount; this.#elementCount < end; ) {
+    for (const end = table.elementCount; this.#elementCount < end;) {
       const [variable, word] = table.element(this.#elementCount);
       this.#addElement(variable, word);
     }

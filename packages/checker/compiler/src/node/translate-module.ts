@@ -9,8 +9,7 @@ import { runTranslator, type TranslateOptions, unavailableReason } from './trans
 
 /** The state of a module's translation, and the module's text with a new one. */
 export type ModuleTranslation =
-  | { readonly was: 'current' }
-  | { readonly was: 'missing' | 'stale' | 'edited'; readonly text: string };
+  { readonly was: 'current' } | { readonly was: 'missing' | 'stale' | 'edited'; readonly text: string };
 
 /** The translator fills in the checksums of a marker, but adds none to a marker that it did not write. */
 const bareMarker = /(?<=^[ \t]*\\\* BEGIN TRANSLATION)[ \t]*$/m;

@@ -11,11 +11,7 @@ export function errorAt(span: Span, message: string, code = 'tla-syntax'): Input
  * token is the right one, and only its indentation is wrong.
  */
 export type Fault =
-  | `${'expected' | 'got'} ${string}`
-  | 'outdented'
-  | 'misplaced'
-  | 'precedence'
-  | 'unterminated';
+  `${'expected' | 'got'} ${string}` | 'outdented' | 'misplaced' | 'precedence' | 'unterminated';
 
 /** A syntax error for which there may be a remedy. */
 export class ParseError extends InputError {

@@ -46,7 +46,7 @@ export function parseProof(cursor: TokenCursor, outerLevel = -1): void {
       ? outerLevel
       : Number(levelMark);
   if (level <= outerLevel && !hasKeyword) return;
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     const current = stepLevel(cursor);
     if (current === undefined || (/\d/.test(current) && Number(current) !== level)) {
       throw cursor.unexpected(`a level-${level} proof step or QED`);

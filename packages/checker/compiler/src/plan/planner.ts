@@ -55,7 +55,7 @@ export function buildPlan(
   const isLarge = inlinedSize(formula, effects) > 20_000;
   const tables = {
     remainders: new Set<Formula>(),
-    joins: new WeakMap(),
+    joins: new WeakMap() as Planner['joins'],
     terminals: new WeakSet<Continuation>(),
     procedures: [],
     around: [],
@@ -121,7 +121,7 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
     case 'let': {
       // A plan that is shared with outer branches cannot use the actions that this LET defines.
       const hasActions = formula.definitions.some(({ body }) => planner.effects(body).size > 0);
-      const inner = hasActions ? { ...planner, joins: new WeakMap() } : planner;
+      const inner: Planner = hasActions ? { ...planner, joins: new WeakMap() } : planner;
       return planLet(formula.definitions, planStep(inner, formula.body, path, then), span);
     }
     case 'call':

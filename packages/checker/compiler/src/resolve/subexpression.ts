@@ -51,7 +51,7 @@ function selectSubexpression(
     body: definition.body,
   };
   const rest = [...selectors];
-  for (let isAfterName = true; part !== undefined && rest.length > 0; ) {
+  for (let isAfterName = true; part !== undefined && rest.length > 0;) {
     const selector = rest.shift() as string;
     const isName = !/^(?:\d+|<<|>>|:|@|\(\))$/.test(selector);
     if (isName) part = isAfterName ? selectLabel(part, selector) : selectLetDefinition(part, selector);

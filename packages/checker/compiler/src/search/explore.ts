@@ -71,7 +71,7 @@ export async function exploreEngine(
         search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime, adaptive)
       );
     };
-    for (let createEngine = engine.forSearch; ; ) {
+    for (let createEngine = engine.forSearch; ;) {
       try {
         return withFurthestCounts(
           (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled },

@@ -134,7 +134,7 @@ export class WorkerPool {
     if (replies === this.#replies) return;
     this.#replies = replies;
     for (const worker of this.#workers) {
-      for (let next; (next = threads().receiveMessageOnPort(worker.port)) !== undefined; )
+      for (let next; (next = threads().receiveMessageOnPort(worker.port)) !== undefined;)
         this.#complete(worker, next.message as WorkerReply);
     }
   }

@@ -95,7 +95,7 @@ function serve(request: WorkerRequest): void {
 
 port.on('message', (first: WorkerRequest) => {
   // Returning to the event loop between tasks would cost as much as a small task.
-  for (let request: WorkerRequest | undefined = first; request !== undefined; ) {
+  for (let request: WorkerRequest | undefined = first; request !== undefined;) {
     serve(request);
     request = receiveMessageOnPort(port)?.message as WorkerRequest | undefined;
   }

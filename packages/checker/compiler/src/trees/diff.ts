@@ -32,7 +32,7 @@ export function diffSets(
 ): boolean {
   const a = readable(before);
   const b = readable(after);
-  for (let i = 0, j = 0; ; ) {
+  for (let i = 0, j = 0; ;) {
     const length = commonLength(a, i, b, j, a.size);
     if (length > 0 && visitCommon?.(i, j, length) === false) return false;
     i += length;

@@ -190,7 +190,7 @@ export function commonLength(a: Tree, aStart: number, b: Tree, bStart: number, l
     return length;
   }
   // The lower node stands in for its own only child. The offsets are those of the starts within children i and j.
-  for (let i = 0, j = 0, aOffset = aStart, bOffset = bStart; length < max; ) {
+  for (let i = 0, j = 0, aOffset = aStart, bOffset = bStart; length < max;) {
     const left = a.height === height ? subtree(a, i) : a;
     const right = b.height === height ? subtree(b, j) : b;
     // Two versions of a tree share most children.

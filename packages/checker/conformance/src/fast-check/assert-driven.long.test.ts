@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { type Parcels, parcelsModel } from '../../test/parcels.js';
 import { type Adapter, assertDriven, driven, type ModelBehaviour } from './index.js';
@@ -142,7 +142,7 @@ describe('a diverging implementation', () => {
   });
 
   it('also fails fc.assert', async () => {
-    const message = await failure(fc.assert(driven(model, lossyAdapter()), { seed: 1 }));
+    const message = await failure(await fc.assert(driven(model, lossyAdapter()), { seed: 1 }));
     expect(message).toMatch(/Counterexample: \[Pack/);
   });
 });

@@ -1,7 +1,7 @@
 import { explore, type TransitionSystem } from '@synod/spec';
 import { type Model, modelSpace } from '@synod/state-space/internal';
 import { toJson } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { parcelsModel } from '../../test/parcels.js';
 import { type Paxos, paxosTiny } from '../../test/paxos-tiny.js';
@@ -75,11 +75,11 @@ describe.each(models)('behaviours of %s', (_, model) => {
   });
 });
 
-it('generation does not depend on earlier queries to the state space', () => {
+it('generation does not depend on earlier queries to the state space', async () => {
   const runs = Array.from({ length: 2 }, () =>
     fc.sample(behaviours(parcelsModel()), { seed: 3, numRuns: 20 }),
   );
-  const late = fc.sample(behaviours(parcelsModel()), { seed: 3, path: '15', numRuns: 1 });
+  const late = await fc.sample(behaviours(parcelsModel()), { seed: 3, path: '15', numRuns: 1 });
   expect(runs[0]).toEqual(runs[1]);
   expect(late).toEqual(runs[0]?.slice(15, 16));
 });
@@ -103,8 +103,8 @@ describe('the length of a behaviour', () => {
     expect(Math.max(...lengths({ size: 'xsmall' }))).toBeLessThan(5);
   });
 
-  it('reaches minLength even if most behaviours end earlier', () => {
-    const samples = fc.sample(behaviours(deadEnds(), { minLength: 6, maxLength: 6 }), {
+  it('reaches minLength even if most behaviours end earlier', async () => {
+    const samples = await fc.sample(behaviours(deadEnds(), { minLength: 6, maxLength: 6 }), {
       seed: 1,
       numRuns: 50,
     });
@@ -120,13 +120,16 @@ describe('the length of a behaviour', () => {
   });
 });
 
-it('a behaviour is printed as its labels', () => {
-  const [behaviour] = fc.sample(behaviours(paxos, { minLength: 3, maxLength: 3 }), { seed: 5, numRuns: 1 });
+it('a behaviour is printed as its labels', async () => {
+  const [behaviour] = await fc.sample(behaviours(paxos, { minLength: 3, maxLength: 3 }), {
+    seed: 5,
+    numRuns: 1,
+  });
   expect(fc.stringify(behaviour)).toBe(behaviour === undefined ? '' : labels(behaviour).join(', '));
   expect(fc.stringify(behaviour)).toMatch(/^Phase1a\([01]\), Phase/);
 });
 
-it('actions and parameters are typed', () => {
+it('actions and parameters are typed', async () => {
   const check = ({ steps, initial }: ModelBehaviour<Paxos>): void => {
     // @ts-expect-error: there is no such variable
     void initial.minBal;
@@ -138,7 +141,7 @@ it('actions and parameters are typed', () => {
       expect(step.action === 'Phase3').toBe(false);
     }
   };
-  fc.assert(fc.property(behaviours(paxos), check), { seed: 1, numRuns: 5 });
+  await fc.assert(fc.property(behaviours(paxos), check), { seed: 1, numRuns: 5 });
 });
 
 /** A counter that either increments up to 6 or falls into a dead end, so most behaviours are shorter than six steps. */

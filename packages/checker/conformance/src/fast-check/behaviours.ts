@@ -9,7 +9,6 @@ import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
 import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';
-import { toShrinkStream } from './versions.js';
 
 /** Bounds on the length of generated behaviours, in steps. */
 export interface BehaviourConstraints {
@@ -79,12 +78,12 @@ class BehaviourArbitrary<V extends Vocabulary> extends fc.Arbitrary<ModelBehavio
     return resolveBehaviour(this.#space, value) !== undefined;
   }
 
-  override shrink(value: ModelBehaviour<V>, context: unknown): fc.Stream<fc.Value<ModelBehaviour<V>>> {
+  override shrink(value: ModelBehaviour<V>, context: unknown): IteratorObject<fc.Value<ModelBehaviour<V>>> {
     const from = (context as SpaceBehaviour | undefined) ?? resolveBehaviour(this.#space, value);
-    return toShrinkStream(from === undefined ? [].values() : this.#shrinkValues(from));
+    return from === undefined ? [].values() : this.#shrinkValues(from);
   }
 
-  *#shrinkValues(from: SpaceBehaviour): IterableIterator<fc.Value<ModelBehaviour<V>>> {
+  *#shrinkValues(from: SpaceBehaviour): Generator<fc.Value<ModelBehaviour<V>>> {
     for (const candidate of shrinkCandidates(this.#space, from)) {
       if (candidate.steps.length >= this.#minLength) yield this.#value(candidate);
     }

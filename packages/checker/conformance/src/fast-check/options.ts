@@ -1,14 +1,22 @@
 import { denyKind } from '@synod/checklist/internal';
 import { oneOf } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
-import type * as fc from 'fast-check';
+import * as fc from 'fast-check';
+
+// pnpm and yarn only warn about a peer dependency outside its range.
+if (!(Number.parseInt(fc.__version, 10) >= 5)) {
+  throw new InputError(
+    'peer-version',
+    `synod/conformance/fast-check needs fast-check 5 or later, but found ${fc.__version}; run "npm install --save-dev fast-check@5"`,
+  );
+}
 
 const sizes = 'xsmall small medium large xlarge max -4 -3 -2 -1 = +1 +2 +3 +4'.split(' ');
 
 /** The range has its own error code. */
 const length = ['a number of steps', (value: unknown) => typeof value === 'number'] as const;
 
-/* oxlint-disable typescript/no-deprecated -- fast-check still accepts these */
 const runnerKinds: OptionKinds<fc.Parameters> = {
   seed: ['a number', (value) => typeof value === 'number'],
   path: 'string',
@@ -18,20 +26,10 @@ const runnerKinds: OptionKinds<fc.Parameters> = {
   verbose: ['a boolean or a VerbosityLevel', (value) => ['boolean', 'number'].includes(typeof value)],
   randomType: 'any',
   maxSkipsPerRun: 'number',
-  timeout: 'number',
-  skipAllAfterTimeLimit: 'number',
-  interruptAfterTimeLimit: 'number',
-  markInterruptAsFailure: 'boolean',
-  skipEqualValues: 'boolean',
-  ignoreEqualValues: 'boolean',
-  unbiased: 'boolean',
-  logger: 'function',
-  reporter: 'function',
-  asyncReporter: 'function',
-  includeErrorInReport: 'boolean',
+  noDefaultPlugins: 'boolean',
+  noGlobalPlugins: 'boolean',
   plugins: 'array',
 };
-/* oxlint-enable typescript/no-deprecated */
 
 const kinds = {
   minLength: length,

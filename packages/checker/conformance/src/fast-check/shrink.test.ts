@@ -1,5 +1,5 @@
 import type { Model, StateSpace } from '@synod/state-space/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parcelsModel } from '../../test/parcels.js';
 import { paxosTiny } from '../../test/paxos-tiny.js';
@@ -99,9 +99,9 @@ it('a behaviour given as labels is shrunk', () => {
   ]);
 });
 
-it('values parsed from JSON can be shrunk, and invalid ones cannot', () => {
+it('values parsed from JSON can be shrunk, and invalid ones cannot', async () => {
   const arbitrary = behaviours(paxos);
-  const [behaviour] = fc.sample(arbitrary, { seed: 1, numRuns: 1 });
+  const [behaviour] = await fc.sample(arbitrary, { seed: 1, numRuns: 1 });
   expect(arbitrary.canShrinkWithoutContext(JSON.parse(JSON.stringify(behaviour)))).toBe(true);
   expect(arbitrary.canShrinkWithoutContext([])).toBe(true);
   expect(arbitrary.canShrinkWithoutContext({ ...behaviour, initial: {} })).toBe(false);

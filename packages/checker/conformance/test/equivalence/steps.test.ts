@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assertEquivalent } from '../../src/assert-equivalent.js';
 import { count, counterModule, outcome, writeModule } from './module.js';
@@ -129,7 +129,7 @@ Next == A \/ B`);
   });
   const verdicts = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(edit, fc.constantFrom('equivalence', 'refinement'), async (change, mode) => {
+    fc.property(edit, fc.constantFrom('equivalence', 'refinement'), async (change, mode) => {
       const successors = (id: number, { type }: { type: string }) =>
         type === change.type && id === change.from
           ? change.to

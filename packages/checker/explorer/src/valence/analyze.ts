@@ -17,13 +17,7 @@ import { type Path, shortestPath } from './paths.js';
  * - `none`: no decision is reachable.
  */
 export type ValenceOutcome =
-  | 'two-answers'
-  | 'undecided'
-  | 'last-ballot'
-  | 'critical'
-  | 'unfair'
-  | 'settled'
-  | 'none';
+  'two-answers' | 'undecided' | 'last-ballot' | 'critical' | 'unfair' | 'settled' | 'none';
 
 /** The valence analysis of a consensus algorithm: how long it stays bivalent, and which step determines the decision. */
 export interface ValenceReport {

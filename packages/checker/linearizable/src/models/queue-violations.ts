@@ -148,7 +148,7 @@ function falseEmptyResults(
     const cover: QueuedInterval[] = [];
     let last = lastToEnd;
     let cursor = next;
-    for (let until = operation.called; last !== undefined && last.to > until; ) {
+    for (let until = operation.called; last !== undefined && last.to > until;) {
       cover.push(last);
       until = last.to;
       if (until > operation.returned) {

@@ -97,13 +97,13 @@ export function findOversubscribed<Item extends RevisionWindow>(
   const waiting: Item[] = [];
   let assigned: Item[] = [];
   let revision = 0;
-  for (let next = 0; next < sorted.length || waiting.length > 0; ) {
+  for (let next = 0; next < sorted.length || waiting.length > 0;) {
     if (waiting.length === 0 && (sorted[next] as Item).after >= revision) {
       revision = (sorted[next] as Item).after;
       // Earlier assignments cannot conflict with later ones.
       assigned = [];
     }
-    for (revision++; usedRevisions.has(revision); ) revision++;
+    for (revision++; usedRevisions.has(revision);) revision++;
     for (let a = sorted[next]; a !== undefined && a.after < revision; a = sorted[++next]) waiting.push(a);
     const first = waiting.reduce((a, b) => (b.upTo < a.upTo ? b : a));
     if (first.upTo < revision) {

@@ -124,10 +124,7 @@ export interface NativeValuesAdapter<
 
 /** Every kind of adapter. */
 export type AnyAdapter<V extends Vocabulary, State, Event extends { readonly type: string }> =
-  | Adapter<V>
-  | NativeAdapter<V>
-  | SnapshotAdapter<V>
-  | NativeValuesAdapter<State, Event>;
+  Adapter<V> | NativeAdapter<V> | SnapshotAdapter<V> | NativeValuesAdapter<State, Event>;
 
 /** Any adapter, as the driver sees it. */
 export interface UntypedAdapter {

@@ -69,7 +69,7 @@ async function shrinkRun(
 ): Promise<FailedRun> {
   let best = first;
   let runs = 0;
-  for (let shorter: FailedRun | undefined = first; shorter !== undefined; ) {
+  for (let shorter: FailedRun | undefined = first; shorter !== undefined;) {
     shorter = undefined;
     const { behaviour, disabledStep } = best.failed.plan;
     for (const candidate of shrinkCandidates(model.space, behaviour)) {

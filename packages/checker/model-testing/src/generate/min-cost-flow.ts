@@ -121,7 +121,7 @@ function augmentAll(solver: Solver): void {
     closed: new Uint8Array(potentials.length),
   };
   remainingSupply.forEach((amount, node) => {
-    for (let rest = amount; rest > 0; ) {
+    for (let rest = amount; rest > 0;) {
       const sent = augmentFrom(search, node, rest);
       if (sent === 0) break;
       rest -= sent;
@@ -130,7 +130,7 @@ function augmentAll(solver: Solver): void {
   });
   for (const node of network.entries) {
     if (potentials[node] !== 1) continue;
-    for (let sent = unbounded; sent > 0; ) {
+    for (let sent = unbounded; sent > 0;) {
       sent = augmentFrom(search, node, unbounded);
       entryFlow[node] = (entryFlow[node] as number) + sent;
     }

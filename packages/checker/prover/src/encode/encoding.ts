@@ -162,7 +162,7 @@ export class Encoding {
     const mentioned = new Set<string>();
     const included = new Map<Axiom, Term>();
     const instances = domains ? [] : this.sumAxiomsFor(terms);
-    for (let added = [...terms, ...instances]; added.length > 0; ) {
+    for (let added = [...terms, ...instances]; added.length > 0;) {
       walk(added, (term) => is('apply', term) && mentioned.add(symbolPrefixOf(term.symbol)));
       added = this.#axioms
         .filter((axiom) => !included.has(axiom) && axiom.prefixes.every((prefix) => mentioned.has(prefix)))

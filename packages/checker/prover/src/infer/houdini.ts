@@ -100,7 +100,7 @@ async function maximalInductiveSubset(
   solver: Solver,
 ): Promise<readonly number[] | undefined> {
   let survivors = start;
-  for (let branch = 0, unchangedCount = 0; unchangedCount < problem.branches.length; ) {
+  for (let branch = 0, unchangedCount = 0; unchangedCount < problem.branches.length;) {
     const violated = await violatedBy(problem, branch, survivors, solver);
     if (violated === undefined || violated.some((index) => index < problem.goalCount)) return undefined;
     survivors = survivors.filter((index) => !violated.includes(index));

@@ -105,7 +105,7 @@ export function assignSymbolicValues(
 ): (Value | undefined)[] {
   const { variables } = evaluator.theory;
   const now = variables.map((_, index) => scope.now[index]);
-  for (let hasChanged = true; hasChanged; ) {
+  for (let hasChanged = true; hasChanged;) {
     hasChanged = false;
     for (const [index, name] of variables.entries()) {
       const shapes =

@@ -45,7 +45,7 @@ export function numberStates(graph: StateGraph): Numbering {
     const toUnnumbered = steps(from)
       .filter((step) => isUnnumbered(graph.targets[step] as number))
       .toSorted((left, right) => rank(left) - rank(right));
-    for (let start = 0; start < toUnnumbered.length; ) {
+    for (let start = 0; start < toUnnumbered.length;) {
       const label = rank(toUnnumbered[start] as number);
       let stop = start + 1;
       while (stop < toUnnumbered.length && rank(toUnnumbered[stop] as number) === label) stop++;

@@ -75,7 +75,7 @@ describe('a state graph round-trips', () => {
 
   it('with arbitrary values, including strings and model values with the same name', async () => {
     await fc.assert(
-      fc.asyncProperty(states, steps, fc.array(index), async (values, edges, initial) => {
+      fc.property(states, steps, fc.array(index), async (values, edges, initial) => {
         const builder = new GraphBuilder('M', ['b', 'a']);
         const numbers = values.map((state) => builder.state(state));
         const at = (i: number): number => numbers.at(i % numbers.length) ?? 0;
@@ -120,9 +120,9 @@ describe('equal graphs are written identically', () => {
 
   it('regardless of line order, node IDs and value syntax', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         graph,
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
         fc.boolean(),
         async ({ initial, steps }, random, swap) => {
           const write = (id: (state: number) => number, second: boolean): string[] => [

@@ -62,8 +62,8 @@ function graphOf(steps: readonly (readonly [number, number])[]): StateGraph {
 }
 
 describe('strongly connected components', () => {
-  it('are the classes of mutually reachable states', () => {
-    fc.assert(
+  it('are the classes of mutually reachable states', async () => {
+    await fc.assert(
       fc.property(edges, (steps) => {
         const reaches = Array.from({ length: 8 }, (_, i) => Array.from({ length: 8 }, (__, j) => i === j));
         const set = (i: number, j: number): void => {

@@ -39,8 +39,7 @@ type Lenient<T> = Encoded<T> & (unknown extends T ? Encoded<T> : any);
  * The values of all or some variables, as a program stores them: with Sets, Maps and bigints, or in the trace format.
  */
 export type ObservedState<V extends Vocabulary> =
-  | { readonly [Name in V['variables']]?: Observable<VariableType<V, Name>> }
-  | EncodedValues<V>;
+  { readonly [Name in V['variables']]?: Observable<VariableType<V, Name>> } | EncodedValues<V>;
 
 /** The trace-format (JSON) encoding of a type that `synod types` generated. */
 type Encoded<T> = unknown extends T

@@ -1,9 +1,9 @@
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { StateInterner } from './state-interner.js';
 
-it('gives two values the same IDs exactly if they print alike, with and without sorting', () => {
+it('gives two values the same IDs exactly if they print alike, with and without sorting', async () => {
   const name = fc.constantFrom('a', 'b', 'c');
   const { value } = fc.letrec((tie) => {
     const items = fc.array(tie('value'), { maxLength: 3 });
@@ -18,7 +18,7 @@ it('gives two values the same IDs exactly if they print alike, with and without 
     return { value: fc.oneof({ maxDepth: 2 }, primitive, ...collections) };
   });
   const interner = new StateInterner();
-  const values = fc.sample(value, { numRuns: 3000, seed: 1 });
+  const values = await fc.sample(value, { numRuns: 3000, seed: 1 });
   const counts = (['content', 'exact'] as const).map((field) => {
     const ids = values.map((item) => interner.identify(item)[field]);
     const texts = values.map((item) =>

@@ -57,12 +57,7 @@ export function assertExactExport({ symmetry, view, places }: Config): void {
 }
 
 type ListField =
-  | 'invariants'
-  | 'properties'
-  | 'constraints'
-  | 'actionConstraints'
-  | 'postconditions'
-  | 'possible';
+  'invariants' | 'properties' | 'constraints' | 'actionConstraints' | 'postconditions' | 'possible';
 type NameField = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias' | 'periodic';
 /** A section of a cfg file. */
 export type ConfigSection = 'constants' | 'checkDeadlock' | ListField | NameField;

@@ -83,7 +83,7 @@ function setSpan(span: ByteSpan, end: number, hash: number, result: boolean): bo
 
 /** The end of the string that starts with `\"` at `offset`, or -1 if it is unterminated. */
 function stringEnd(bytes: Uint8Array, offset: number, limit: number): number {
-  for (let i = offset + 2; i < limit; ) {
+  for (let i = offset + 2; i < limit;) {
     const c = bytes[i] as number;
     if (c === quote || c === 10) return -1;
     if (c !== backslash) {

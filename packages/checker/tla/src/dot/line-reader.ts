@@ -74,7 +74,7 @@ export class DotReader<State> {
   }
 
   #readBlock(bytes: Uint8Array): void {
-    for (let offset = 0; offset < bytes.length; ) {
+    for (let offset = 0; offset < bytes.length;) {
       this.#line += 1;
       this.#offset = offset;
       if (this.#pending === undefined && this.#headerAndFooter.inBody && this.#readBytes(bytes)) {

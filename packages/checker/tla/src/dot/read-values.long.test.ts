@@ -104,7 +104,7 @@ describe('readDotValues agrees with readDot', () => {
 
   test('on arbitrary values', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 12 }), async (values) => {
+      fc.property(fc.array(value, { minLength: 1, maxLength: 12 }), async (values) => {
         expect(await asValues([dotGraph(values)])).toEqual(await asText([dotGraph(values)]));
         const distinct = [...new Map(values.map((item) => [key(item), item])).values()];
         expect(await asValues([dotGraph(distinct, 1)])).toEqual(await asText([dotGraph(distinct, 1)]));
@@ -113,7 +113,7 @@ describe('readDotValues agrees with readDot', () => {
   });
 
   test('when values rarely recur', async () => {
-    const random = fc.sample(value, 1500);
+    const random = await fc.sample(value, 1500);
     const text = dotGraph(random);
     const events = await asValues([text]);
     expect(events).toEqual(await asText([text]));
@@ -148,7 +148,7 @@ describe('readDotValues agrees with readDot', () => {
       'Lab-tlchead.dot',
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         chosen,
         fc.nat(),
         fc.constantFrom(...bytes),

@@ -105,7 +105,7 @@ async function* readReopening(
   { ino }: BigIntStats,
   chunkBytes: number,
 ): AsyncGenerator<Uint8Array> {
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     // Synchronous calls are much cheaper for small chunks, but timers and signals must get their turn.
     await setImmediate();
     const buffer = Buffer.allocUnsafe(chunkBytes);

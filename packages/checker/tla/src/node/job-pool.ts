@@ -187,7 +187,7 @@ export function serveJobs<Job, Result, Progress = never>(
   transferList: (result: Result) => readonly Transferable[] = () => [],
 ): void {
   const post = (message: WorkerMessage<Result, Progress>, transfer: readonly Transferable[] = []): void =>
-    parentPort?.postMessage(message, transfer);
+    parentPort?.postMessage(message, [...transfer]);
   const serve = async (job: Job): Promise<void> => {
     try {
       const result = await work(job, (progress) => post({ type: 'progress', progress }));

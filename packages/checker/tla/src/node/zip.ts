@@ -34,7 +34,7 @@ export function readArchive(data: Uint8Array, file: string): Archive {
 
 /** Reads the central directory. Its end record must be searched for, because a comment of any length may follow it. */
 function readCentralDirectory(bytes: Buffer): Entry[] {
-  const end = bytes.lastIndexOf('PK\x05\x06', undefined, 'latin1');
+  const end = bytes.lastIndexOf('PK\x05\x06', bytes.length, 'latin1');
   const count = bytes.readUInt16LE(end + 10);
   const entries: Entry[] = [];
   let position = bytes.readUInt32LE(end + 16);

@@ -74,16 +74,16 @@ describe('parseValue', () => {
     expect(parseValue('{1}')).toEqual(set([1]));
   });
 
-  test('every value round-trips through its key', () => {
-    fc.assert(
+  test('every value round-trips through its key', async () => {
+    await fc.assert(
       fc.property(value, (v) => {
         expect(key(parseValue(key(v)))).toBe(key(v));
       }),
     );
   });
 
-  test('every string round-trips', () => {
-    fc.assert(
+  test('every string round-trips', async () => {
+    await fc.assert(
       fc.property(text, (string) => {
         expect(parseValue(key(string))).toBe(string);
       }),

@@ -69,7 +69,7 @@ export async function eachLine(
   for await (const bytes of byteBlocks(chunks, file)) {
     const block = decode(bytes);
     if (block === undefined) throw notUtf8(file);
-    for (let start = 0; start < block.length; ) {
+    for (let start = 0; start < block.length;) {
       const newlineIndex = block.indexOf('\n', start);
       const next = newlineIndex < 0 ? block.length : newlineIndex;
       // Trim the carriage return that TLC writes on Windows, and trailing whitespace left by editors.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findJsonSyntaxError, JsonScanner } from './json-scanner.js';
 
@@ -12,7 +12,7 @@ const parses = (text: string): boolean => {
 };
 
 describe('JsonScanner', () => {
-  it('agrees with JSON.parse on valid, truncated and corrupted input', () => {
+  it('agrees with JSON.parse on valid, truncated and corrupted input', async () => {
     const insertion = fc.constantFrom(
       '',
       '"',
@@ -30,7 +30,7 @@ describe('JsonScanner', () => {
       '\n',
       '\u0001',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.json(), fc.nat(), insertion, fc.nat(2), (json, at, inserted, deleted) => {
         const cut = at % (json.length + 1);
         for (const text of [

@@ -52,7 +52,7 @@ export class JsonScanner {
 
   /** Scans `text` from `start`. The next call continues where this one stopped. */
   scan(text: string, start: number): ScanResult {
-    for (let at = start; ; ) {
+    for (let at = start; ;) {
       at = match(whitespace, text, at);
       if (at >= text.length) return { type: 'more' };
       const next = this.#token(text, at);
@@ -101,7 +101,7 @@ export class JsonScanner {
 }
 
 function stringEnd(text: string, quote: number): number | ScanResult {
-  for (let at = quote + 1; ; ) {
+  for (let at = quote + 1; ;) {
     at = match(unescapedCharacters, text, at);
     if (text[at] === '"') return at + 1;
     const end = match(escape, text, at);

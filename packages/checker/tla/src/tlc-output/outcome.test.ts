@@ -133,11 +133,11 @@ describe('outcomeReader', () => {
     ).toBe(false);
   });
 
-  it('accepts lines in any order', () => {
+  it('accepts lines in any order', async () => {
     const lines = ['Inv.txt', 'Eval.tool', 'Parse.tool', 'Asrt.tool'].flatMap((name) =>
       output(name).split('\n'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...lines)), (sample) => {
         expect(read(sample.join('\n'))).toHaveProperty('errors');
       }),

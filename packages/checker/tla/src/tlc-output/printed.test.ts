@@ -97,8 +97,8 @@ describe('splitTuple and tupleReader', () => {
     expect(splitTuple(text)).toEqual(elements);
   });
 
-  test('agree with the keys of the elements', () => {
-    fc.assert(
+  test('agree with the keys of the elements', async () => {
+    await fc.assert(
       fc.property(fc.array(value, { maxLength: 5 }), (elements) => {
         const read = tupleReader();
         expect(read(key(elements)).map((entry) => entry.key)).toEqual(elements.map(key));

@@ -50,7 +50,7 @@ export async function readPrintedBytes(
   let line = 0;
   let count = 0;
   for await (const block of byteBlocks(chunks, file)) {
-    for (let start = 0; start < block.length; ) {
+    for (let start = 0; start < block.length;) {
       const newlineIndex = block.indexOf(10, start);
       const next = newlineIndex < 0 ? block.length : newlineIndex;
       // On Windows, TLC ends lines with CRLF.

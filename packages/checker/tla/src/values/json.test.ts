@@ -88,8 +88,8 @@ describe('toJson and fromJson', () => {
     expect(key(fromJson(json))).toBe(key(eraseModelValues(v)));
   });
 
-  test('every value round-trips, except that model values become strings', () => {
-    fc.assert(
+  test('every value round-trips, except that model values become strings', async () => {
+    await fc.assert(
       fc.property(value, (v) => {
         fc.pre(!collides(v));
         // Avoid JSON.parse: under Node 24 it once misread an object key, returning a backslash for a double quote.

@@ -41,8 +41,8 @@ describe('sets', () => {
     expect(key(interval(2, 1))).toBe('{}');
   });
 
-  test('set operators agree with JavaScript sets of keys', () => {
-    fc.assert(
+  test('set operators agree with JavaScript sets of keys', async () => {
+    await fc.assert(
       fc.property(elements, elements, value, (a, b, x) => {
         const [left, right] = [set(a), set(b)];
         const [inLeft, inRight] = [new Set(a.map(key)), new Set(b.map(key))];

@@ -68,9 +68,9 @@ describe('key', () => {
     expect(key({ [`${'a'.repeat(200_000)} `]: 1 })).toMatch(/^\("a+ " :> 1\)$/u);
   });
 
-  test('different values have different keys', () => {
+  test('different values have different keys', async () => {
     const strings = fc.uniqueArray(text, { minLength: 2, maxLength: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(strings, ([a = '', b = '']) => {
         expect(key(a)).not.toBe(key(b));
         expect(key({ [a]: 1 })).not.toBe(key({ [b]: 1 }));
@@ -78,17 +78,21 @@ describe('key', () => {
     );
   });
 
-  test('does not depend on insertion order', () => {
-    fc.assert(
-      fc.property(fc.array(value, { maxLength: 6 }), fc.infiniteStream(fc.nat(5)), (values, order) => {
-        const shuffled = values
-          .map((v) => [order.next().value as number, v] as const)
-          .toSorted((a, b) => a[0] - b[0])
-          .map(([, v]) => v);
-        expect(key(set([...shuffled, ...values]))).toBe(key(set(values)));
-        const pairs = values.map((v) => [v, 1] as const);
-        expect(key(mapping(shuffled.map((v) => [v, 1] as const)))).toBe(key(mapping(pairs)));
-      }),
+  test('does not depend on insertion order', async () => {
+    await fc.assert(
+      fc.property(
+        fc.array(value, { maxLength: 6 }),
+        fc.iterator(fc.nat(5), { minLength: Infinity }),
+        (values, order) => {
+          const shuffled = values
+            .map((v) => [order.next().value as number, v] as const)
+            .toSorted((a, b) => a[0] - b[0])
+            .map(([, v]) => v);
+          expect(key(set([...shuffled, ...values]))).toBe(key(set(values)));
+          const pairs = values.map((v) => [v, 1] as const);
+          expect(key(mapping(shuffled.map((v) => [v, 1] as const)))).toBe(key(mapping(pairs)));
+        },
+      ),
     );
   });
 

@@ -16,15 +16,7 @@ export type TlaRecord = { readonly [field: string]: TlaValue };
  * bigints.
  */
 export type TlaValue =
-  | number
-  | bigint
-  | boolean
-  | string
-  | ModelValue
-  | readonly TlaValue[]
-  | TlaRecord
-  | TlaSet
-  | TlaFunction;
+  number | bigint | boolean | string | ModelValue | readonly TlaValue[] | TlaRecord | TlaSet | TlaFunction;
 
 /** Returns the model value with this name. Equal names give the same value. */
 export function modelValue(name: string): ModelValue {

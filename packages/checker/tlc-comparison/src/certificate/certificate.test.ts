@@ -1,6 +1,6 @@
 import { explore, instantiate, type StateGraph } from '@synod/spec';
 import { stateValues } from '@synod/state-space/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type CounterOverrides, constants, counter } from '../../../state-space/test/counter.js';
 import { certificateDifference, DigestSum, sha256 } from './certificate.js';
@@ -11,8 +11,8 @@ const graphOf = (change: CounterOverrides = {}): StateGraph =>
   explore(instantiate(counter(change), constants)).graph;
 
 describe('DigestSum', () => {
-  it('is order-independent and propagates carries between bytes', () => {
-    fc.assert(
+  it('is order-independent and propagates carries between bytes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string(), { minLength: 1 }), (texts) => {
         const sum = (list: readonly string[]): DigestSum => {
           const result = new DigestSum();

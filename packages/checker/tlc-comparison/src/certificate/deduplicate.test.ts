@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TransitionDeduplicator } from './deduplicate.js';
 
@@ -25,8 +25,8 @@ const anyLines = fc.array(fc.tuple(small, fc.nat({ max: 2 }), small), { maxLengt
 const anyWindow = fc.integer({ min: 1, max: 12 });
 
 describe('transition deduplication', () => {
-  it('emits each transition once, or reports its source state as reopened', () => {
-    fc.assert(
+  it('emits each transition once, or reports its source state as reopened', async () => {
+    await fc.assert(
       fc.property(anyLines, anyWindow, (lines, window) => {
         const { found, reopened } = deduplicate(lines, window);
         const withoutReopened = (list: readonly string[]) =>
@@ -36,8 +36,8 @@ describe('transition deduplication', () => {
     );
   });
 
-  it('emits each transition once if the input is reread with the reopened states kept open', () => {
-    fc.assert(
+  it('emits each transition once if the input is reread with the reopened states kept open', async () => {
+    await fc.assert(
       fc.property(anyLines, anyWindow, (lines, window) => {
         const scattered = new Set<number>();
         let last = deduplicate(lines, window, scattered);

@@ -64,8 +64,8 @@ describe('StateLineParser', () => {
   );
   const values = fc.array(fc.tuple(value, value, value, value), { minLength: 1, maxLength: 30 });
 
-  it('parses each line correctly, whatever line preceded it', () => {
-    fc.assert(
+  it('parses each line correctly, whatever line preceded it', async () => {
+    await fc.assert(
       fc.property(values, fc.integer({ min: 1, max: 8 }), (all, size) => {
         const blocks: string[][] = [];
         for (let i = 0; i < all.length; i += size) blocks.push(all.slice(i, i + size).map(line));

@@ -43,7 +43,7 @@ export async function waitForPoolFile(runDir: string, signal: AbortSignal): Prom
   const last = unlessMissing(() => poolFiles(runDir))?.at(-1);
   if (last === undefined) return;
   const next = join(runDir, String(Number(last) + 1));
-  for (let idlePolls = 0, previousSize = 0; idlePolls < maxIdlePolls && !existsSync(next); ) {
+  for (let idlePolls = 0, previousSize = 0; idlePolls < maxIdlePolls && !existsSync(next);) {
     await setTimeout(pollMs, undefined, { signal });
     const size = statSync(join(runDir, last), { throwIfNoEntry: false })?.size ?? 0;
     idlePolls = size === previousSize ? idlePolls + 1 : 0;

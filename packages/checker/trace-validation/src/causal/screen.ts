@@ -58,7 +58,7 @@ export function* findFailingPasses(
     ),
   );
   let length = Math.min(16, blockEvents);
-  for (let position = 0; position < logs.length && passes.size > 0; ) {
+  for (let position = 0; position < logs.length && passes.size > 0;) {
     const ends: PassEnd[] = [];
     let cost = 0;
     for (const pass of passes) {

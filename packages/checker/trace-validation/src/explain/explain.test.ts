@@ -1,6 +1,6 @@
 import { explore } from '@synod/spec';
 import { type ExplainGuards, graphSpace } from '@synod/state-space/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/ticks-trace.js';
@@ -152,7 +152,7 @@ describe('a shortest subtrace', () => {
 
   it('diverges at the same event for the same kind of reason, and no shorter one does', async () => {
     let smaller = 0;
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(fc.constantFrom(...kinds), { minLength: 2, maxLength: 8 }),
       async (events) => {
         const validation = await validate(events);

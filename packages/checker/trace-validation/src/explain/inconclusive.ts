@@ -107,7 +107,7 @@ function largerModelAdvice(constant: string): string {
 
 /** Shrinks a cut (an event count per process) to exclude every event that depends on an excluded one. */
 function excludeDependants(inBounds: number[], predecessorsOf: Validation['order']['needs']): void {
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (let process = 0; process < inBounds.length; process++) {
       const hasExcludedDependency = (): boolean =>

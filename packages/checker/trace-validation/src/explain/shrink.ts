@@ -99,7 +99,7 @@ function deltaDebug(
   );
   let retained = trace.events.filter((event) => prefix.has(event) && event !== first);
   const originalCount = retained.length;
-  for (let size = Math.ceil(retained.length / 2); size >= 1; ) {
+  for (let size = Math.ceil(retained.length / 2); size >= 1;) {
     let removed = false;
     for (let start = retained.length - size; start > -size; start -= size) {
       if (options.expired?.() === true) {

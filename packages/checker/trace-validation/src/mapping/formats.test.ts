@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { log, mapped, mapping, rejectionOf, traced } from '../../test/mapping-log.js';
 import { parseLogfmt } from './logfmt.js';
@@ -42,9 +42,9 @@ describe('logfmt', () => {
     expect(parseLogfmt(`a="${'x'.repeat(10_000_000)}" b=1`)).toHaveProperty('b', 1);
   });
 
-  it('reads back any quoted keys and values', () => {
+  it('reads back any quoted keys and values', async () => {
     const text = fc.string({ unit: 'grapheme-ascii', minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.tuple(text, text), { minLength: 1, selector: ([key]) => key }),
         (pairs) => {

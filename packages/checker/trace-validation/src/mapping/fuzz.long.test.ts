@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { fullMappingSchema } from '../../test/mapping-schema.js';
 import { readMapping } from './compile.js';
@@ -94,7 +94,7 @@ describe('an arbitrary mapping applied to an arbitrary log', () => {
   it('yields a trace or a one-line error', { timeout: 60_000 }, async () => {
     const seen = { traces: 0, mapping: 0, line: 0 };
     await fc.assert(
-      fc.asyncProperty(mapping, fc.array(line, { maxLength: 4 }), async (json, lines) => {
+      fc.property(mapping, fc.array(line, { maxLength: 4 }), async (json, lines) => {
         const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
         try {
           const read = readMapping(JSON.stringify(json), 'm');

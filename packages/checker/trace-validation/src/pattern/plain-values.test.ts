@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { observationJson } from '../events.js';
 import { LazyParameters, LazyPatterns } from './plain-values.js';
@@ -34,7 +34,7 @@ function outcome(x: unknown, isLazy: boolean): unknown {
   return [...patterns];
 }
 
-it('reads the same patterns lazily, and reports the same errors at once', () => {
+it('reads the same patterns lazily, and reports the same errors at once', async () => {
   const equalKeys = [
     [[1], { '#tup': [1] }],
     [{ '#set': [1, 2] }, { '#set': [2, 1] }],
@@ -42,7 +42,7 @@ it('reads the same patterns lazily, and reports the same errors at once', () => 
   ];
   const maps = equalKeys.map((keys) => ({ '#map': keys.map((key) => [key, 1]) }));
   const deep: unknown = JSON.parse('['.repeat(600) + ']'.repeat(600));
-  for (const x of [deep, ...maps, ...fc.sample(values(3), { numRuns: 3000, seed: 1 })])
+  for (const x of [deep, ...maps, ...(await fc.sample(values(3), { numRuns: 3000, seed: 1 }))])
     expect(outcome(x, true)).toEqual(outcome(x, false));
 });
 

@@ -8,7 +8,7 @@ export type FillBatch = (batch: TraceEvent[]) => boolean;
 
 /** Yields the events that are ready, in batches that are not empty. The events before an error are yielded first. */
 export function* readyBatches(fill: FillBatch): Generator<readonly TraceEvent[]> {
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const batch: TraceEvent[] = [];
     try {
       hasMore = fill(batch);

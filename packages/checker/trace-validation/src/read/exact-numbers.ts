@@ -28,7 +28,7 @@ export function parseExactly(text: string, resolveRepeat?: ResolveRepeat): Json 
 
 /** Whether there are 16 digits and points in a row. Unlike a regular expression, this skips most characters. */
 export function mayHaveLongNumber(text: string): boolean {
-  for (let last = 15; last < text.length; ) {
+  for (let last = 15; last < text.length;) {
     let offset = last;
     for (let code = text.charCodeAt(offset); code >= 46 && code <= 57; code = text.charCodeAt(--offset))
       if (last - offset === 15) return true;

@@ -132,7 +132,7 @@ export class JsonValueScanner {
   #search(line: Line, rescans: number): readonly LogItem[] {
     const { text } = line;
     const items: LogItem[] = [];
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       if (this.#pending === undefined) {
         offset = this.#skipSeparators(line, offset);
         if (offset >= text.length) return items;

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventLines } from '../../test/line-arbitraries.js';
 import { inChunks } from '../../test/traces.js';
@@ -116,7 +116,7 @@ const texts = lines.map(([distinct, repeatedIndices, write]) => {
 describe('the fast path agrees with the line-by-line parser', () => {
   it('on arbitrary lines', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         texts,
         fc.constantFrom('\n', '\r\n'),
         fc.integer({ min: 1, max: 400 }),
@@ -145,7 +145,7 @@ describe('the fast path agrees with the line-by-line parser', () => {
       { minLength: 1, maxLength: 6 },
     );
     await fc.assert(
-      fc.asyncProperty(seqs, async (positions) => {
+      fc.property(seqs, async (positions) => {
         const all = positions.map(([process, seq]) => {
           const parts = ['"action":"A"', process && `"process":${process}`, seq && `"seq":${seq}`];
           return `{${parts.filter((part) => part !== undefined).join(',')}}`;
@@ -176,7 +176,7 @@ describe('the fast path agrees with the line-by-line parser', () => {
       '-',
     ];
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         texts,
         fc.nat(),
         fc.constantFrom(...insertions),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readExecutionSync } from './any-format-sync.js';
 import { parseExactly } from './exact-numbers.js';
@@ -18,11 +18,11 @@ it.each([
   expect(parseExactly(text, list)).toEqual(expected);
 });
 
-it('parses any other JSON as JSON.parse does', () => {
+it('parses any other JSON as JSON.parse does', async () => {
   const agrees = (text: string): void => {
     expect(parseWithRepeats(text, list)).toEqual(JSON.parse(text));
   };
-  fc.assert(fc.property(fc.json(), agrees), { seed: 1 });
+  await fc.assert(fc.property(fc.json(), agrees), { seed: 1 });
 });
 
 describe('a trace', () => {

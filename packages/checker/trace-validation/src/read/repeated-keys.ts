@@ -51,8 +51,7 @@ const token = /"[^"\\]*(?:\\[^][^"\\]*)*"|[[\]{}]|[^\s"[\]{},:]+/g;
 
 /** An array or object whose end has not been read yet. */
 type Container =
-  | { readonly elements: Json[] }
-  | { readonly fields: Map<string, Json[]>; name: string | undefined };
+  { readonly elements: Json[] } | { readonly fields: Map<string, Json[]>; name: string | undefined };
 
 /** Parses text that is known to be valid JSON, and resolves each key that has different values. */
 export function parseWithRepeats(text: string, resolve: ResolveRepeat): Json {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { elements, linesOf, members } from './scan-json.js';
 
@@ -24,8 +24,8 @@ describe('the fields of a JSON text', () => {
     expect(members(text).map(({ name, offset }) => `${name}:${text[offset]}`)).toEqual(fields);
   });
 
-  it('agree with JSON.parse on valid input', () => {
-    fc.assert(
+  it('agree with JSON.parse on valid input', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.nat(3), (object, indent) => {
         const text = JSON.stringify(object, undefined, indent);
         const found = members(text);
@@ -49,8 +49,8 @@ describe('the elements of an array', () => {
     expect(elements(text, 0).map((at) => text[at])).toEqual(starts);
   });
 
-  it('agree in number with JSON.parse', () => {
-    fc.assert(
+  it('agree in number with JSON.parse', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.jsonValue()), fc.nat(3), (array, indent) => {
         expect(elements(JSON.stringify(array, undefined, indent), 0)).toHaveLength(array.length);
       }),

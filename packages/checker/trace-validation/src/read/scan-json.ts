@@ -34,7 +34,7 @@ export function members(text: string): readonly Member[] {
 export function elements(text: string, start: number): readonly number[] {
   const offsets: number[] = [];
   if (text[start] !== '[') return offsets;
-  for (let offset = start; offset === start || text[offset] === ','; ) {
+  for (let offset = start; offset === start || text[offset] === ',';) {
     const element = skipWhitespace(text, offset + 1);
     const end = skipValue(text, element);
     if (end === element) return offsets;

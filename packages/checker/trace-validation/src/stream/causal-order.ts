@@ -53,7 +53,7 @@ export class CausalBuffer {
 
   /** @param logged the clocks on all lines of a log, which also count the lines that are not events */
   release(released: TraceEvent[], logged: TraceHeader['loggedClocks']): void {
-    for (let before = -1; before !== this.size; ) {
+    for (let before = -1; before !== this.size;) {
       before = this.size;
       for (const lane of this.#blocked) {
         const event = lane.waiting.get(lane.next);

@@ -45,7 +45,7 @@ function formatViolation({ header, events }: TraceLines): string | undefined {
 
 function isCyclic(before: readonly (readonly number[])[]): boolean {
   const taken = new Set<number>();
-  for (let size = -1; size < taken.size; ) {
+  for (let size = -1; size < taken.size;) {
     size = taken.size;
     before.forEach((needed, event) => {
       if (needed.every((a) => taken.has(a))) taken.add(event);

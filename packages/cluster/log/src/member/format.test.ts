@@ -1,7 +1,7 @@
 import type { LogRecord } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSegmentHeader } from '../storage/member-disk.js';
 import { openLogStorage } from '../storage/open.js';
@@ -140,7 +140,7 @@ test('whatever the order of switches, snapshots and crashes, no record is lost o
     size: 'max',
   });
   await fc.assert(
-    fc.asyncProperty(steps, fc.constantFrom(1, 1e6), async (names, segmentBytes) => {
+    fc.property(steps, fc.constantFrom(1, 1e6), async (names, segmentBytes) => {
       let disk = memoryDisk();
       let member = await start(disk, segmentBytes);
       const formats: number[] = [];

@@ -187,7 +187,7 @@ async function hasOnlyDowngradeGuard(logDir: LogDirectory): Promise<boolean> {
 
 /** A log without a snapshot continues an earlier one, which must exist and end where this one starts. */
 function checkPredecessors(dataDir: string, logs: readonly StoredLog[]): void {
-  for (let log = logs.at(-1); log !== undefined && log.snapshot === undefined; ) {
+  for (let log = logs.at(-1); log !== undefined && log.snapshot === undefined;) {
     const { configuration, beginning: logStart } = log;
     if (logStart?.earlier === undefined) return;
     const { earlier: previousNumber } = logStart;

@@ -90,7 +90,7 @@ export async function createSnapshotFile(
     buffer = larger;
   };
   const add = async (chunk: Uint8Array, syncBytes: number): Promise<void> => {
-    for (let from = 0; from < chunk.length; ) {
+    for (let from = 0; from < chunk.length;) {
       const part = chunk.subarray(from, from + blockLength - filled);
       buffer.set(part, end + frameHeaderLength + filled);
       filled += part.length;

@@ -40,7 +40,7 @@ export function segmentFiles(
   let file: number | undefined;
   let number = 0;
   const write = (lines: Uint8Array): void => {
-    for (let offset = 0; offset < lines.length; ) offset += writeSync(file as number, lines, offset);
+    for (let offset = 0; offset < lines.length;) offset += writeSync(file as number, lines, offset);
   };
   const close = (): void => {
     try {

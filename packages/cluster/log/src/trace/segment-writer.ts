@@ -3,8 +3,7 @@ import type { TraceChannel } from './trace-queue.js';
 
 /** Why a trace segment (file) was started. `gap` means that earlier events were lost because they could not be written. */
 export type SegmentCause =
-  | { readonly cause: 'start' | 'rotation' }
-  | { readonly cause: 'gap'; readonly error: string };
+  { readonly cause: 'start' | 'rotation' } | { readonly cause: 'gap'; readonly error: string };
 
 /** How long recording is suspended after a failure. */
 const retryMs = 1000;

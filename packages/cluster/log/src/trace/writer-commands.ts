@@ -52,7 +52,7 @@ export function createCommandRunner(
     const input = partialLine.length === 0 ? bytes : Buffer.concat([partialLine, bytes]);
     const lines = input.subarray(0, input.lastIndexOf(newline) + 1);
     partialLine = Buffer.from(input.subarray(lines.length));
-    for (let rest = lines; rest.length > 0; ) {
+    for (let rest = lines; rest.length > 0;) {
       const isCommand = rest[0] === prefix;
       const length = rest.indexOf(isCommand ? '\n' : `\n${commandPrefix}`) + 1 || rest.length;
       const part = rest.subarray(0, length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Batch, type LogMessage, noop } from '../message.js';
 import type { LogRecord } from '../step.js';
@@ -77,8 +77,8 @@ describe.each([
     }
   };
 
-  it('round-trips', () => {
-    fc.assert(
+  it('round-trips', async () => {
+    await fc.assert(
       fc.property(arbitrary, (value) => {
         expect(decode(encode(value))).toEqual(value);
       }),
@@ -86,10 +86,10 @@ describe.each([
     );
   });
 
-  it('rejects truncated input and trailing bytes', () => {
+  it('rejects truncated input and trailing bytes', async () => {
     const expectMalformed = (bytes: Uint8Array): void =>
       expect(read(bytes)).toMatchObject({ code: 'malformed' });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, fc.nat(), (value, cut) => {
         const bytes = encode(value);
         expectMalformed(bytes.subarray(0, cut % bytes.length));
@@ -98,8 +98,8 @@ describe.each([
     );
   });
 
-  it('is canonical: altered bytes are rejected, or are the encoding of another value', () => {
-    fc.assert(
+  it('is canonical: altered bytes are rejected, or are the encoding of another value', async () => {
+    await fc.assert(
       fc.property(arbitrary, fc.nat(), fc.nat(255), (value, position, byte) => {
         const bytes = encode(value).slice();
         bytes[position % bytes.length] = byte;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterOf } from '../cluster.js';
 import { node } from '../node.js';
@@ -14,13 +14,13 @@ const entry: fc.Arbitrary<StoredEntry> = fc.record({
   ),
 });
 
-test('a compacted WAL restores the same state', () => {
+test('a compacted WAL restores the same state', async () => {
   const role = node('a', clusterOf(['a', 'b', 'c']));
   const state = (entries: readonly StoredEntry[], instanceName: string): unknown =>
     entries
       .filter(({ instance }) => instance === instanceName)
       .reduce((before, { record }) => role.restore(before, record), role.initial);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { maxLength: 60 }).map(monotonic), (entries) => {
       const compacted = compactEntries(entries);
       for (const instance of ['one', 'two']) {

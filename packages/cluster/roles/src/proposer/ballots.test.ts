@@ -17,9 +17,9 @@ it.each([
   expect(backoffDelay(timing, attempts, random)).toBe(delay);
 });
 
-it('the backoff stays within its bounds', () => {
+it('the backoff stays within its bounds', async () => {
   const random = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), random, (attempts, drawn) => {
       const delay = backoffDelay(timing, attempts, drawn);
       expect(delay).toBeGreaterThanOrEqual(10);

@@ -177,7 +177,7 @@ it('a proposer uses intermediate ballots to catch up an acceptor that lags by mo
   let acceptorState = lagging.initial;
   const { ballot } = proposing.state;
   const started: number[] = [];
-  for (let inputs: readonly Message[] = [{ type: '1a', bal: ballot }]; inputs.length > 0; ) {
+  for (let inputs: readonly Message[] = [{ type: '1a', bal: ballot }]; inputs.length > 0;) {
     const replies = inputs.flatMap((message) => {
       const { state, effects } = lagging.step(acceptorState, from('a2', message));
       acceptorState = state;

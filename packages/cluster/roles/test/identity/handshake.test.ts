@@ -31,7 +31,7 @@ describe('under arbitrary message and disk faults', () => {
     ['a new cluster with a separate proposer', separateProposer, false],
     ['a legacy cluster', threeNodes, true],
     ['a legacy cluster with a separate proposer', separateProposer, true],
-  ])('no node ever participates under two identities: %s', (_, cluster, legacy) => {
+  ])('no node ever participates under two identities: %s', async (_, cluster, legacy) => {
     let lost = 0;
     const property = fc.property(choices, fc.constantFrom(...cluster.acceptors), (schedule, intactNode) => {
       const world = createWorld(cluster, legacy);
@@ -53,7 +53,7 @@ describe('under arbitrary message and disk faults', () => {
       // Count only the WALs that were lost after their node had participated.
       lost += ids.filter((id) => world.participated.get(id)?.has(world.member(id).identity) === false).length;
     });
-    fc.assert(property, { seed: 15, numRuns: 100, endOnFailure: true });
+    await fc.assert(property, { seed: 15, numRuns: 100, endOnFailure: true });
     expect(lost).toBeGreaterThan(20);
   });
 });

@@ -54,10 +54,10 @@ const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
 ];
 
 describe('every step of the roles is a step of Paxos.tla or a stuttering step', () => {
-  it.each(clusters)('%s', (_, cluster) => {
+  it.each(clusters)('%s', async (_, cluster) => {
     expect(validateCluster(cluster)).toEqual([]);
     const seenEvents = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(choices, (schedule) => {
         for (const event of run(cluster, schedule)) seenEvents.add(event);
       }),

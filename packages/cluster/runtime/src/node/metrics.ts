@@ -1,4 +1,4 @@
-import type { Gauge as PromGauge } from 'prom-client';
+import type { Gauge as PromGauge } from '@prometheus-io/client';
 import type { Statistics } from '../transport/statistics.js';
 
 /** Receives a node's counters and measurements. */
@@ -36,9 +36,9 @@ export interface Prometheus {
   readonly contentType: string;
 }
 
-/** Collects the metrics of a node with prom-client. docs/internals/single-decree-cluster.md lists them. */
+/** Collects the metrics of a node with @prometheus-io/client. docs/internals/single-decree-cluster.md lists them. */
 export async function prometheus(node: string): Promise<Prometheus> {
-  const { Counter, Gauge, Histogram, Registry } = await import('prom-client');
+  const { Counter, Gauge, Histogram, Registry } = await import('@prometheus-io/client');
   const registry = new Registry();
   registry.setDefaultLabels({ node });
   const registers = [registry];
@@ -106,7 +106,7 @@ export async function prometheus(node: string): Promise<Prometheus> {
 
 /** Declares the transport's gauges, and returns a function that updates them. */
 function transportGauges(
-  gauge: (name: string, help: string, labelNames?: string[]) => PromGauge,
+  gauge: (name: string, help: string, labelNames?: string[]) => PromGauge<string>,
 ): (statistics: Statistics) => void {
   const refused = gauge('refused_connections', 'Number of connections rejected or closed since startup.', [
     'reason',

@@ -42,7 +42,7 @@ function writeAll(
   let offset = position;
   return withDiskErrors(path, 'written', async () => {
     for (const bytes of coalesce(chunks)) {
-      for (let done = 0; done < bytes.length; ) {
+      for (let done = 0; done < bytes.length;) {
         const written = await file.write(bytes.subarray(done, done + maxWriteBytes), offset);
         if (written === 0) throw new Error('zero bytes were written');
         done += written;

@@ -1,5 +1,5 @@
 import type { Message } from '@synod/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ClientRequest, ClientResponse } from '../../src/client/client.js';
 import type { Frame } from '../../src/transport/wire/frame.js';
 

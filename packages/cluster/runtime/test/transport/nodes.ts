@@ -33,7 +33,7 @@ export function createInbox<T>(): Inbox<T> {
       for (const wake of woken) wake();
     },
     async until(matches, after = 0) {
-      for (let i = after; ; ) {
+      for (let i = after; ;) {
         for (; i < all.length; i += 1) {
           const item = all[i] as T;
           if (matches(item)) return item;

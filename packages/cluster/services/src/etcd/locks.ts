@@ -201,7 +201,7 @@ async function observe(
   checkAlarms(member);
   await member.readBarrier(call);
   let lastSentRevision: number | undefined;
-  for (let revision = 0; !call.hasEnded; ) {
+  for (let revision = 0; !call.hasEnded;) {
     if (call.isCongested) {
       await new Promise<void>((resolve) => call.whenWritable(resolve));
       continue;

@@ -1,4 +1,4 @@
-import { Counter, exponentialBuckets, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, exponentialBuckets, Gauge, Histogram, Registry } from '@prometheus-io/client';
 import type { AdditionalMetrics } from '../server/metrics.js';
 import { bytesAgainstQuota } from './alarms.js';
 import type { EtcdMember } from './member.js';

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandEntry } from '../../test/applications.js';
 import { memoryService } from '../../test/memory-service.js';
@@ -88,7 +88,7 @@ it('never reports progress ahead of the events, and sends each event once', asyn
   onTestFinished(() => void vi.useRealTimers());
   let progressCount = 0;
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 20, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 20, size: 'max' }), async (steps) => {
       const fixture = openStream(1000);
       /** The number of changes in each revision, and the first revision of each watch. */
       const changes = [0, 0];

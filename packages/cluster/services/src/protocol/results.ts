@@ -21,8 +21,7 @@ export type Outcome =
 
 /** The application's result, or its rejection of the request. */
 export type Result =
-  | { readonly answer?: unknown }
-  | { readonly refused: { readonly code: string; readonly message: string } };
+  { readonly answer?: unknown } | { readonly refused: { readonly code: string; readonly message: string } };
 
 /** Large results that were already encoded incrementally, keyed by their value. */
 export const encodedResults: WeakMap<object, Uint8Array> = new WeakMap();

@@ -1,6 +1,6 @@
+import { Gauge, type Registry } from '@prometheus-io/client';
 import type { NodeLog } from '@synod/runtime';
 import { formatValue } from '@synod/runtime/internal';
-import { Gauge, type Registry } from 'prom-client';
 
 const defaultHelp = 'Custom gauge reported by the state machine.';
 

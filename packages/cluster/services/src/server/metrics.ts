@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { Counter, Gauge, Histogram, Registry } from '@prometheus-io/client';
 import type { LogMetrics } from '@synod/log';
 import type { NodeLog, Statistics, TlsFiles } from '@synod/runtime';
 import { connectionLimiter } from '@synod/runtime/internal';
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { alarmTypes, isQuarantined } from '../protocol/status.js';
 import type { WatchLimit } from './client-limits.js';
 import { customGauges } from './custom-gauges.js';
@@ -132,7 +132,7 @@ interface GaugeUpdaters {
 }
 
 function registerGauges(registry: Registry, { tls, gauges, log }: MetricsOptions): GaugeUpdaters {
-  const gauge = (name: string, help: string, labelNames: string[] = []): Gauge =>
+  const gauge = (name: string, help: string, labelNames: string[] = []): Gauge<string> =>
     new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
   const isLeader = gauge('leading', 'Whether this member is the leader (1) or not (0).');
   const ballot = gauge('ballot', 'The latest ballot (election number) known to this member.');

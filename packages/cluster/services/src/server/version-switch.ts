@@ -96,7 +96,7 @@ export class VersionSwitch {
     const index = await this.#propose({ type: 'prepare-switch', version, pauseMs });
     const isSuperseded = (): boolean => support.prepared.index > index || this.#state.version >= version;
     await sleep(drainMs);
-    for (let overtaken = 0; performance.now() < deadline; ) {
+    for (let overtaken = 0; performance.now() < deadline;) {
       const startedAt = performance.now();
       const { checkpoint, common } = await this.#poll(startedAt + maxAgeMs);
       if (isSuperseded()) return;

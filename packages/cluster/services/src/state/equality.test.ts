@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSame, type OwnDigest } from './equality.js';
 import { imageOf } from './image.js';
@@ -34,7 +34,7 @@ function reverseKeys(_: string, value: unknown): unknown {
 }
 
 test('any JSON equals itself with reversed keys, however it is split, and not with another byte', async () => {
-  const property = fc.asyncProperty(fc.jsonValue(), fc.nat(2), fc.nat(), async (value, indent, n) => {
+  const property = fc.property(fc.jsonValue(), fc.nat(2), fc.nat(), async (value, indent, n) => {
     const original = await image([JSON.stringify({ value, n }, undefined, indent)]);
     const bytes = Buffer.from(JSON.stringify({ value, n }, reverseKeys, indent));
     const at = n % bytes.length;

@@ -109,7 +109,7 @@ test('passes back to the application only the chunks that the reader returns for
     },
   });
   const chunks = state.snapshot()[Symbol.asyncIterator]() as AsyncGenerator<unknown, void, unknown>;
-  for (let next = await chunks.next(); next.done !== true; )
+  for (let next = await chunks.next(); next.done !== true;)
     next = await chunks.next(next.value === 'b' ? next.value : undefined);
   expect(returned).toEqual([undefined, 'b', undefined]);
 });

@@ -122,7 +122,7 @@ export function snapshotChunks(
       yield length;
       yield sessionTable;
       // The reader may hand a chunk back through `next(chunk)`. Pass it on, so that the application can reuse it.
-      for (let next = await first; next.done !== true; ) {
+      for (let next = await first; next.done !== true;) {
         if (!isChunk(next.value)) throw new TypeError(badChunksMessage);
         const chunk = typeof next.value === 'string' ? next.value : bytesOf(next.value, 'A snapshot chunk');
         next = await iterator.next(yield chunk);

@@ -148,10 +148,7 @@ export interface WatchReply<Kv = KeyValue> {
 }
 
 export type StoreReply =
-  | RangeReply
-  | WatchReply
-  | { readonly revision: number; readonly keys: readonly Bytes[] }
-  | StoreSize;
+  RangeReply | WatchReply | { readonly revision: number; readonly keys: readonly Bytes[] } | StoreSize;
 
 /** The size of a store, and its limits. */
 export interface StoreSize {

@@ -76,7 +76,7 @@ export function addDeletions(history: History, revision: number, deleted: readon
   const revisions = new Float64Array(blockLength).fill(revision);
   const cumulativeBytes = new Float64Array(blockLength).fill(history.totalBytes);
   for (const { refs, length } of deleted) {
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       const index = history.end % blockLength;
       if (index === 0 && remaining >= blockLength)
         history.blocks.push(Object.assign(new Block(), { revisions, cumulativeBytes }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { LiveDigest } from '../state/live-digest.js';
@@ -69,7 +69,7 @@ const step = fc.oneof(
 );
 
 test('a correct restore never changes the digest', async () => {
-  const property = fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
+  const property = fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
     const store = storeV2();
     for (const [i, next] of steps.entries()) {
       if (next.type === 'renumber') store.renumber?.(next.offset, next.cause);

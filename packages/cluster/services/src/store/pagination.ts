@@ -23,7 +23,7 @@ export async function* paginate<Kv extends KeyValue>(
 ): AsyncGenerator<RangeReply<Kv>, void, undefined> {
   let { key, rangeEnd, revision } = range;
   let pageKeys = maxPageKeys;
-  for (let remaining = range.limit || Infinity; remaining !== 0; ) {
+  for (let remaining = range.limit || Infinity; remaining !== 0;) {
     try {
       const reply = await read({ ...range, key, rangeEnd, revision, limit: Math.min(pageKeys, remaining) });
       const lastItem = reply.kvs.at(-1);

@@ -258,7 +258,7 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
 }
 
 function readItems(state: State, bytes: Buffer, onChange: (revision: number) => void): void {
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const kind = kindAt(bytes, offset);
     const item = readStored(bytes, offset);
     if (kind === kinds.key) loadItem(state, item);

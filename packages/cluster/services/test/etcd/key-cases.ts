@@ -5,8 +5,7 @@ import type { Json } from '../store/etcd-requests.js';
  * with only the name of an earlier request collects the new responses to that request.
  */
 export type EdgeCase =
-  | readonly [name: string, path: string, body: Json | readonly Json[] | string]
-  | readonly [name: string];
+  readonly [name: string, path: string, body: Json | readonly Json[] | string] | readonly [name: string];
 
 export const base64 = (text: string): string => Buffer.from(text).toString('base64');
 

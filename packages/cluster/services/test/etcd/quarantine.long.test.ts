@@ -22,7 +22,7 @@ function corruptSnapshots(dataDir: string): void {
   for (const name of readdirSync(dataDir).filter((file) => /^snapshot\.\d+$/.test(file))) {
     const text = readFileSync(join(dataDir, name), 'latin1');
     const bytes = Buffer.from(text.replaceAll('amount=100', 'amount=900'), 'latin1');
-    for (let offset = 0; offset + frameHeaderLength < bytes.length; )
+    for (let offset = 0; offset + frameHeaderLength < bytes.length;)
       offset = frameInPlace(bytes, offset, bytes.readUInt32LE(offset));
     writeFileSync(join(dataDir, name), bytes);
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CommandV2 } from '../../src/store/commands-v2.js';
 
 /** Bytes that would sort differently as text, and keys that are prefixes of others. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { CommandRejectedError, type RangeOptions, type RangeReply, store } from '../../src/index.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
@@ -113,7 +113,7 @@ it('assembles the same result from pages as a single read returns, despite concu
   });
   const puts = fc.array(fc.tuple(fc.nat(11), fc.nat(2)), { minLength: 10, maxLength: 30 });
   await fc.assert(
-    fc.asyncProperty(puts, options, async (all, rangeOptions) => {
+    fc.property(puts, options, async (all, rangeOptions) => {
       const kvStore = storeV2();
       const put = ([key, value]: readonly [number, number]) =>
         kvStore.apply(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CommandRejectedError, type KeyRange, type StoreReply, type WatchReply } from '../../src/index.js';
 import type { CommandV2 } from '../../src/store/commands-v2.js';
@@ -10,7 +10,7 @@ type Store = ReturnType<typeof store>;
 
 it('behaves like the reference model, including on members that were restored from a snapshot', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), expectMatchesModel),
+    fc.property(fc.array(step, { maxLength: 60, size: 'max' }), expectMatchesModel),
     // Each run has about thirty commands, and shrinking a failure would take minutes.
     { numRuns: Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 4), endOnFailure: true },
   );

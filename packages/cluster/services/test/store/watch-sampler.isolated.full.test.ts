@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EtcdMember, type MemberContext } from '../../src/etcd/member.js';
 import { WatchStream } from '../../src/etcd/watch.js';
@@ -166,7 +166,7 @@ const stepArbitrary = fc.oneof(
 it('records the same matched and sent events for a correct store, whatever happens to its watches', async () => {
   const protocols = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(0, 10),
       fc.array(stepArbitrary, { minLength: 20, maxLength: 50 }),
       async (idle, steps) => {

@@ -15,7 +15,7 @@ export interface DeliveryOptions {
 /** Delivers packets and completes disk syncs until the cluster is quiescent. No ticks occur. */
 export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void {
   const { outcome = () => 'deliver', canSync = () => true } = options;
-  for (let progressed = true; progressed; ) {
+  for (let progressed = true; progressed;) {
     progressed = false;
     for (const packet of world.network.flights) {
       const result = world.node(packet.to).up ? outcome(packet) : 'drop';

@@ -81,7 +81,7 @@ export const productionLogProtocol: LogProtocol = {
   readRecords(bytes) {
     const written = lengthWithoutTrailingZeros(bytes);
     const records: LogRecord[] = [];
-    for (let offset = 0; offset < bytes.length; ) {
+    for (let offset = 0; offset < bytes.length;) {
       const result = frameAt(bytes, written, offset);
       if (result.type !== 'frame') return { records, rest: result.type };
       records.push(decodeRecord(result.payload));

@@ -40,7 +40,7 @@ async function openModel(
     const all = constants[name] as TlaSet;
     const first = (values: TlaSet): TlaValue => text?.evaluate('First', undefined, [values]) as TlaValue;
     const sorted: string[] = [];
-    for (let left = all; left.size > 0; ) {
+    for (let left = all; left.size > 0;) {
       const next = first(left);
       sorted.push(key(next));
       left = set([...left].filter((item) => item !== next));

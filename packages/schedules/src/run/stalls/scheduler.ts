@@ -112,7 +112,7 @@ export class StallScheduler extends Scheduler {
     const { turn } = loop;
     const isOwn = ({ kind, queuedIn }: Job): boolean =>
       queuedIn >= turn && (kind === 'immediate' || (completesIo && kind === 'pause'));
-    for (let hasEffect = false; ; ) {
+    for (let hasEffect = false; ;) {
       hasEffect ||=
         loop.hasEffect || loop.timers.some((job) => job.queuedIn === loop.turn && !this.#isBackground(job));
       const next = loop.turn - turn < bounds.maxTurns ? loop.ready([]).find(isOwn) : undefined;

@@ -42,14 +42,14 @@ export class PagedArray {
     // A UTF-16 code unit takes at most three bytes.
     if (start + 3 * text.length <= pageBytes) return offset + this.#bytesAt(offset, true).write(text, start);
     const bytes = Buffer.from(text);
-    for (let done = 0; done < bytes.length; )
+    for (let done = 0; done < bytes.length;)
       done += bytes.copy(this.#bytesAt(offset + done, true), (offset + done) % pageBytes, done);
     return offset + bytes.length;
   }
 
   read(offset: number, end: number): string {
     const bytes = Buffer.allocUnsafe(end - offset);
-    for (let done = 0; done < bytes.length; )
+    for (let done = 0; done < bytes.length;)
       done += this.#bytesAt(offset + done, false).copy(bytes, done, (offset + done) % pageBytes);
     return bytes.toString();
   }

@@ -62,7 +62,7 @@ export function* leases(below: Random): Generator<Event> {
 }
 
 export function* queue(below: Random): Generator<Event> {
-  for (let head = 0, tail = 0; ; )
+  for (let head = 0, tail = 0; ;)
     yield tail - head > 950 + below(100)
       ? event('Dequeue', { job: head++ })
       : event('Enqueue', { job: tail++ });
@@ -71,7 +71,7 @@ export function* queue(below: Random): Generator<Event> {
 export function* oplog(below: Random): Generator<Event> {
   const ops: number[] = [];
   const lengths = { 2: 0, 3: 0 };
-  for (let commit = 0; ; ) {
+  for (let commit = 0; ;) {
     const n = 1 + below(4);
     const copied = Math.max(lengths[2], lengths[3]);
     if ((n === 2 || n === 3) && lengths[n] < ops.length) yield event('Copy', { n, op: ops[lengths[n]++] });
@@ -115,7 +115,7 @@ export function* decisions(below: Random): Generator<Event> {
 }
 
 export function* buffer(below: Random): Generator<Event> {
-  for (let flushed = 0, written = 0; ; ) {
+  for (let flushed = 0, written = 0; ;) {
     while (written - flushed === 8 || (flushed < written && below(5) < 2)) flushed++;
     yield below(4) === 0 ? event('ReadDisk', { v: flushed }) : event('Write', { v: ++written });
   }

@@ -99,7 +99,7 @@ export class ApiServer {
   /** Watches a collection from a resource version. Like an informer, it resumes if the server ends the response. */
   async *watch(path: string, from: string): AsyncGenerator<WatchEvent, never, undefined> {
     let version = from;
-    for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; ) {
+    for (const deadline = performance.now() + timeoutMs; performance.now() < deadline;) {
       const response = await this.#open(
         'GET',
         `${path}?watch=true&timeoutSeconds=30&resourceVersion=${version}`,

@@ -47,7 +47,7 @@ export async function allKeys(url: string, revision = 0): Promise<readonly KeyVa
     [largePrefix, '\0', 3],
   ] as const;
   for (const [from, to, limit] of ranges)
-    for (let key: string | undefined = from; key !== undefined; ) {
+    for (let key: string | undefined = from; key !== undefined;) {
       const request = { key: base64(key), range_end: base64(to), limit, revision };
       const { kvs = [], more }: GatewayResponse = await gateway(url, 'kv/range', request);
       all.push(...kvs);

@@ -3,12 +3,12 @@ import assert, { AssertionError } from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import type { Scenario, ScenarioContext } from '@synod/schedules';
 import { openValidator } from '@synod/schedules/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { constants } from './paxos-example.js';
 
 /** How often a choice is drawn, instead of being the ordinary one. Always drawing would lose a third of the messages. */
 const faultPercent = fc.constantFrom(5, 25, 100);
-const draws = fc.noBias(fc.infiniteStream(fc.nat()));
+const draws = fc.noBias(fc.iterator(fc.nat(), { minLength: Infinity }));
 
 /** Returns the number of the first failing run. */
 export async function searchWithFastCheck(
@@ -18,27 +18,28 @@ export async function searchWithFastCheck(
 ): Promise<number | undefined> {
   const settings = { cfg: undefined, library: undefined, limit: undefined, expired: undefined };
   const validator = await openValidator('Paxos', { constants }, settings);
-  const property = fc.asyncProperty(
-    fc.scheduler(),
-    faultPercent,
-    draws,
-    async (scheduler, percent, stream) => {
-      const below = (bound: number): number => (stream.next().value as number) % bound;
-      const events: ReturnType<typeof validator.table.intern>[] = [];
-      await run(scenario, scheduler, {
-        choose: <Value>(values: readonly Value[]) =>
-          values[below(100) < percent ? below(values.length) : 0] as Value,
-        log: (...event) => void events.push(validator.table.intern(...event)),
-      });
-      if (!events.every((event) => typeof event !== 'string')) throw new Error('an event is invalid');
-      const report = validator.check(events);
-      if (report?.verdict === 'could not tell') throw new Error(report.reason);
-      assert.ok(report === undefined, 'the run diverges');
-    },
-  );
-  const result = await fc.check(property, { seed, numRuns, endOnFailure: true });
-  if (result.failed && !(result.errorInstance instanceof AssertionError)) throw result.errorInstance;
-  return result.failed ? result.numRuns : undefined;
+  const property = fc.property(fc.scheduler(), faultPercent, draws, async (scheduler, percent, stream) => {
+    const below = (bound: number): number => (stream.next().value as number) % bound;
+    const events: ReturnType<typeof validator.table.intern>[] = [];
+    await run(scenario, scheduler, {
+      choose: <Value>(values: readonly Value[]) =>
+        values[below(100) < percent ? below(values.length) : 0] as Value,
+      log: (...event) => void events.push(validator.table.intern(...event)),
+    });
+    if (!events.every((event) => typeof event !== 'string')) throw new Error('an event is invalid');
+    const report = validator.check(events);
+    if (report?.verdict === 'could not tell') throw new Error(report.reason);
+    assert.ok(report === undefined, 'the run diverges');
+  });
+  let failingRun: number | undefined;
+  const onAllRunsComplete = <T>(result: fc.RunDetails<T>): void => {
+    if (!result.failed) return;
+    if (!(result.errorInstance instanceof AssertionError)) throw result.errorInstance;
+    failingRun = result.numRuns;
+  };
+  const plugins = [() => ({ onAllRunsComplete })];
+  await fc.assert(property, { seed, numRuns, endOnFailure: true, noDefaultPlugins: true, plugins });
+  return failingRun;
 }
 
 /** Tasks, I/O and timers are all scheduled promises. The example's timers have one duration, so they fire in order. */

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { TraceReport } from '@synod/conformance';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { synod } from '../../synod.js';
 import { ids, tracedMembers, validate } from './traced-members.js';
@@ -34,7 +34,7 @@ async function record(hasMembershipChange: boolean): Promise<Traces> {
 }
 
 /** Three seeded random numbers from 0 to 1 for each round. */
-const rounds = fc.sample(
+const rounds = await fc.sample(
   fc.noBias(
     fc.array(
       fc.nat(999_999).map((n) => n / 1e6),
@@ -105,7 +105,7 @@ function consistentPrefix(traces: Traces): readonly Line[] {
   const kept = traces.map((segments) => [...linesOf(segments)]);
   const isKept = ({ clock }: Line): boolean =>
     clock.every((entry, i) => entry <= (kept[i]?.at(-1)?.clock[i] ?? 0));
-  for (let hasChanged = true; hasChanged; ) {
+  for (let hasChanged = true; hasChanged;) {
     hasChanged = false;
     for (const lines of kept) {
       const first = lines.findIndex((line) => line.action !== undefined && !isKept(line));

@@ -117,7 +117,7 @@ class Index {
       const first = firstFrom(bucket, rank);
       let position = first;
       if (!isAdded)
-        for (const own = keyOf(argument); keyOf(bucket[position + 1] as Value) !== own; ) position += 2;
+        for (const own = keyOf(argument); keyOf(bucket[position + 1] as Value) !== own;) position += 2;
       chargeFor('searchedBucketEntries', position - first);
       chargeFor('movedBucketEntries', bucket.length - position);
       if (isAdded) bucket.splice(position, 0, rank, argument);
@@ -128,7 +128,7 @@ class Index {
 
 function firstFrom(bucket: readonly Value[], rank: number): number {
   let low = 0;
-  for (let high = bucket.length >> 1; low < high; ) {
+  for (let high = bucket.length >> 1; low < high;) {
     const middle = (low + high) >> 1;
     if ((bucket[2 * middle] as number) < rank) low = middle + 1;
     else high = middle;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { graphLines } from '../write.js';
 import { readNdjsonGraph } from './json.js';
@@ -82,7 +82,7 @@ describe('the fast path for graph lines', () => {
 
   it('gives the same result or error as the full parser on corrupted lines', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(mutation, { minLength: 1, maxLength: 2 }), async (mutations) => {
+      fc.property(fc.array(mutation, { minLength: 1, maxLength: 2 }), async (mutations) => {
         const lines = [...file];
         for (const { line, at, cut, insert } of mutations) {
           const text = lines[line] as string;

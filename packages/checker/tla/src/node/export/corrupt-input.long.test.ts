@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { InputError } from '../../index.js';
 import { outcomeReader } from '../../tlc-output/outcome.js';
@@ -23,9 +23,9 @@ const lines = [
   '',
 ];
 
-it('outcomeReader never throws on corrupted TLC output', () => {
+it('outcomeReader never throws on corrupted TLC output', async () => {
   const line = fc.oneof(fc.constantFrom(...lines), fc.string(), fc.string({ unit: 'binary' }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 60 }), (output) => {
       const reader = outcomeReader();
       for (const text of output) reader.line(text);
@@ -36,12 +36,12 @@ it('outcomeReader never throws on corrupted TLC output', () => {
   );
 });
 
-it('parseManifest either accepts a corrupted manifest or throws an InputError', () => {
+it('parseManifest either accepts a corrupted manifest or throws an InputError', async () => {
   const file = new URL('../../../../../../traces/tlc/MCPaxosOne/manifest.json', import.meta.url);
   const text = readFileSync(file, 'utf8');
   const results = { accepted: 0, rejected: 0 };
   const offsets = fc.nat(text.length);
-  fc.assert(
+  await fc.assert(
     fc.property(
       offsets,
       fc.nat(8),

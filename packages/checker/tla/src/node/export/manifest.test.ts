@@ -79,7 +79,7 @@ describe('a manifest', () => {
     );
   });
 
-  it('never causes an error other than InputError', () => {
+  it('never causes an error other than InputError', async () => {
     const paths = [
       'model',
       'tlc',
@@ -89,7 +89,7 @@ describe('a manifest', () => {
       'labels/0/label',
       'files',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...paths), fc.jsonValue(), (path, value) => {
         const outcome = outcomeOf(altered(path, value));
         expect('model' in outcome || outcome.code === 'wrong-manifest').toBe(true);

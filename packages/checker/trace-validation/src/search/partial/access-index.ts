@@ -109,7 +109,7 @@ export class AccessIndex {
     const length = this.#maxLength;
     const end = bucket + this.#starts.length * length;
     const seek = (entry: number): number => partitionPoint(index, entry - 1);
-    for (let at = seek(bucket); at < index.length && (index[at] as number) < end; ) {
+    for (let at = seek(bucket); at < index.length && (index[at] as number) < end;) {
       const process = Math.floor(((index[at] as number) - bucket) / length);
       const first = bucket + process * length;
       const event = (index[at] as number) - first;

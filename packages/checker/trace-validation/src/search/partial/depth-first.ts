@@ -145,7 +145,7 @@ function walkTo(
 ): Walk {
   const stateColumn = pairs.width - 1;
   const steps: { process: number; state: number }[] = [];
-  for (let id = last; ; ) {
+  for (let id = last; ;) {
     const parent = parents.at(id);
     if (parent < 0 || steps.length >= maxSteps)
       return { start: pairs.at(id, stateColumn), steps: steps.toReversed() };

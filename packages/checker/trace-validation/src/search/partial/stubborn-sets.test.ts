@@ -1,7 +1,7 @@
 import { explore, type TransitionSystem } from '@synod/spec';
 import { graphSpace, modelSpace } from '@synod/state-space/internal';
 import { including, set, type TlaSet } from '@synod/tla';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../../test/ticks.js';
 import { ticksTrace } from '../../../test/ticks-trace.js';
@@ -58,7 +58,7 @@ function summary({ outcome }: Validation) {
 describe('stubborn sets', () => {
   it('find the same maximal cuts and states as the unreduced search', async () => {
     let reducedRuns = 0;
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(event, { minLength: 3, maxLength: 14 }),
       fc.boolean(),
       async (events, hasHidden) => {

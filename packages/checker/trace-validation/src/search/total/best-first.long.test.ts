@@ -1,6 +1,6 @@
 import { explore } from '@synod/spec';
 import { graphSpace, modelSpace, type StateSpace } from '@synod/state-space/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../../test/ticks.js';
 import { ticksTrace } from '../../../test/ticks-trace.js';
@@ -62,7 +62,7 @@ describe('best-first search over hidden steps', () => {
   it('agrees with brute force on conforming and diverging traces', async () => {
     const space = spaceOf(4);
     const verdicts = { true: 0, false: 0 };
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(line, { minLength: 1, maxLength: 12 }),
       fc.subarray(actions, { minLength: 1 }),
       fc.constantFrom(0, 5, 100),

@@ -1,6 +1,6 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
 import { clusterOf } from '@synod/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { anyFrame, examples } from '../../../test/transport/frames.js';
 import { validateTcpOptions } from '../tcp/context.js';
@@ -30,8 +30,8 @@ function* withAnotherField(value: unknown): Iterable<unknown> {
 }
 
 describe('a frame', () => {
-  it('round-trips', () => {
-    fc.assert(
+  it('round-trips', async () => {
+    await fc.assert(
       fc.property(anyFrame, (input) => {
         const bytes = encodeFrame(input);
         expect(bytes.readUInt32BE()).toBe(bytes.length - headerLength);
@@ -142,7 +142,7 @@ describe('a frame', () => {
 });
 
 describe('invalid bytes', () => {
-  it('never cause an exception, and whatever decodes can be encoded again', () => {
+  it('never cause an exception, and whatever decodes can be encoded again', async () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
       fc.anything({ withBigInt: false }).map((value) => {
@@ -158,7 +158,7 @@ describe('invalid bytes', () => {
         return corrupted;
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (input) => {
         const decoded = decodeFrame(input);
         if (decoded.type === 'malformed' || decoded.type === 'other-version') return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { frameReader } from './frame-reader.js';
 
@@ -11,7 +11,7 @@ function framed(body: Uint8Array): Buffer {
 
 function split(bytes: Buffer, size: (offset: number) => number): readonly Buffer[] {
   const chunks: Buffer[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const end = offset + Math.max(1, size(offset));
     chunks.push(bytes.subarray(offset, end));
     offset = end;
@@ -38,11 +38,11 @@ describe('the frame reader', () => {
     vi.restoreAllMocks();
   });
 
-  it('returns the same frames however the input is split', () => {
-    fc.assert(
+  it('returns the same frames however the input is split', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 50 })),
-        fc.infiniteStream(fc.integer({ min: 1, max: 30 })),
+        fc.iterator(fc.integer({ min: 1, max: 30 }), { minLength: Infinity }),
         (bodies, sizes) => {
           const chunks = split(Buffer.concat(bodies.map(framed)), () => sizes.next().value);
           const expected = bodies.map((body) => Buffer.from(body).toString('hex'));

@@ -39,7 +39,7 @@ export function structureProblem(bytes: Uint8Array): string | undefined {
   const outer: number[] = [];
   let remaining = 1;
   let objects = 0;
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     if (isObject(bytes[offset] as number)) objects += 1;
     if (objects > maxObjects) return `it has more than ${maxObjects} strings, arrays and objects`;
     const { fixedBytes, lengthFieldBytes, elementsPerItem, fixedChildren } = formats[

@@ -1,11 +1,11 @@
 import { encode } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { structureProblem } from './msgpack-scan.js';
 
-it('accepts everything that the encoder writes', () => {
+it('accepts everything that the encoder writes', async () => {
   const values = fc.anything({ withDate: true, withTypedArray: true, maxDepth: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => structureProblem(encode(value)) === undefined),
     { seed: 1 },
   );

@@ -46,7 +46,7 @@ export class RetryingClient implements Source {
     first: Outgoing<Unary[Name][2]>,
     reduce?: (request: Outgoing<Unary[Name][2]>) => Outgoing<Unary[Name][2]>,
   ): Promise<Incoming<Unary[Name][3]>> {
-    for (let request = first; ; ) {
+    for (let request = first; ;) {
       this.#ready ??= this.#prepare(this.#client);
       const ready = this.#ready;
       try {

@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { StateMachine } from '../../state/application.js';
 import { createStateMachine as machineFor } from '../../state/machine.js';
@@ -194,7 +194,7 @@ describe('the results of large reads', () => {
 
   it('equal those of the state machine, although the store is changed and compacted between all steps', async () => {
     let interleaved = 0;
-    const property = fc.asyncProperty(transaction, async (success) => {
+    const property = fc.property(transaction, async (success) => {
       const [fixture, reference] = [createMember(), storeV2()];
       for (let n = 0; n < 6000; n += 1) {
         fixture.apply(change(n));

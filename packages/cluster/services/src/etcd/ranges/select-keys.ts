@@ -107,7 +107,7 @@ function* itemBatches(
  * created and deleted during the scan.
  */
 function* windowsOf(state: State, interval: KeyInterval, descending = false): Generator<KeyInterval> {
-  for (let rest = interval; ; ) {
+  for (let rest = interval; ;) {
     const boundaries = [state.live, state.tombstones]
       .flatMap((items) => windowBoundary(items, rest, descending))
       .sort();

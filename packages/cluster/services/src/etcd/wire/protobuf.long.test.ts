@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { portLimits } from './limits.js';
 import { isLarge } from './message-pages.js';
@@ -14,7 +14,7 @@ const decodeHex = <Name extends MessageName>(name: Name, hex: string) =>
 
 /** The values that a generator yields, and the one that it returns. */
 function drain<T>(steps: Iterator<T, T>): T[] {
-  for (const values = []; ; ) {
+  for (const values = []; ;) {
     const { value, done } = steps.next();
     values.push(value);
     if (done === true) return values;
@@ -57,8 +57,8 @@ function messageOf(name: MessageName, depth = 0): fc.Arbitrary<object> {
 const names = [...new Set([...grpcMethods.values()].flatMap(({ request, response }) => [request, response]))];
 const anyMessage = fc.oneof(...names.map((name) => fc.tuple(fc.constant(name), messageOf(name))));
 
-it('round-trips every message in binary and in JSON', () => {
-  fc.assert(
+it('round-trips every message in binary and in JSON', async () => {
+  await fc.assert(
     fc.property(anyMessage, ([name, message]) => {
       const decoded = decodeMessage(name, encodeMessage(name, message));
       expect(decoded).toMatchObject(message);

@@ -125,7 +125,7 @@ async function acquire(store: LockStore, ttl: number, request: LockRequest): Pro
   const { prefix } = request;
   const key = toBytes(prefix + String(lease.id));
   try {
-    for (let token = await enqueue(lease, key, request.holder); ; ) {
+    for (let token = await enqueue(lease, key, request.holder); ;) {
       const { kvs, revision } = await store.range({ prefix }, { keysOnly: true, sort: 'create' });
       stopSignal.throwIfAborted();
       const position = kvs.findIndex(({ createRevision }) => createRevision === token);

@@ -43,7 +43,7 @@ export async function waitForDeletion(
   signal: AbortSignal,
   onPut?: (lease: number) => void,
 ): Promise<void> {
-  for (let revision = from; ; ) {
+  for (let revision = from; ;) {
     try {
       for await (const { events } of store.watch(key, { revision, signal })) {
         if (events.some(({ type }) => type === 'delete')) return;

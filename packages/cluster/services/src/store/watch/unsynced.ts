@@ -128,7 +128,7 @@ function* sendFromView(
   cache: ReplyCache,
 ): Generator<string, boolean> {
   const { history } = view;
-  for (let index = firstChangeFrom(history, watcher.from); index < history.end; ) {
+  for (let index = firstChangeFrom(history, watcher.from); index < history.end;) {
     const { reply, end } = yield* nextReply(view, watcher, index, cache);
     if (!isUnsynced(watcher) || (reply !== undefined && !sendTo(watcher, reply))) return false;
     watcher.from = revisionOf(history, end - 1) + 1;
@@ -225,7 +225,7 @@ function* encodeReply(
   let bytes = 0;
   const eventsFrom = (from: number, to?: number): WatchReply['events'] =>
     changes.slice(from, to).map((change) => toEvent(buffers, { prevKvFrom }, revision, change));
-  for (let index = 0; index < changes.length && bytes <= maxResultBytes; ) {
+  for (let index = 0; index < changes.length && bytes <= maxResultBytes;) {
     const from = index;
     for (
       let size = 0;
