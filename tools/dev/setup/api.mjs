@@ -25,7 +25,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const internalPackages = publishedPackages(root).flatMap(({ manifest }) =>
   '.' in manifest.exports ? [] : [manifest.name],
 );
-/** Their reports would mostly repeat that of `synod/conformance`. The baseline in compatibility/ covers them. */
+/** Their reports would mostly repeat that of `synod/conformance`. */
 const subsets = /^synod\/conformance\/(?:browser|judge|text)$/;
 let cachedCompilerState;
 

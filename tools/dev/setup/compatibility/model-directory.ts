@@ -14,7 +14,7 @@ export interface DirectorySample {
 const withDirective = (directive: string, name: string): string =>
   btoa(`\\* synod: ${directive}\n${readFileSync(input(name), 'utf8')}`);
 
-export function modelDirectory(): Files {
+function modelDirectory(): Files {
   const copies = ['Toggle.tla', 'Lock.tla', 'Lock.cfg', 'Lock.ndjson', 'Mail.tla'];
   return {
     ...Object.fromEntries(copies.map((name) => [name, readFileSync(input(name), 'base64')])),

@@ -104,7 +104,7 @@ function recordCausalRun(root: string, fields: object, script: string, heard: nu
 }
 
 /** The proposer has heard of both promises, or of only one. With "clock", all of these would conform. */
-export async function causalTraces(root: string): Promise<Files> {
+async function causalTraces(root: string): Promise<Files> {
   const model = { model: 'MCPaxosTiny' };
   const steps = 'Phase1a 0; Phase1b a1; Phase1b a2; Phase2a 0 v1';
   return {

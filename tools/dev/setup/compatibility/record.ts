@@ -1,15 +1,11 @@
-// Records the public interfaces and data formats of a release, from a built clone; see docs/internals/compatibility-tests.md.
+// Records samples of the data that a release writes, from a built clone; see docs/internals/compatibility-tests.md.
 //
 //   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR] [FILE...]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { writeClientRecordSample } from './client-records.js';
 import { thisClone } from './clone.js';
-import { readCommands } from './commands.js';
-import { readConfigurationFields } from './configuration.js';
 import { writeCourseSample } from './course.js';
-import { readErrorCodes } from './error-codes.js';
-import { readStandaloneFields } from './json-fields.js';
 import { writeLeaseSample } from './lease-checkpoints.js';
 import { writeVersionSample } from './machine-versions.js';
 import { writeDirectorySample } from './model-directory.js';
@@ -17,34 +13,21 @@ import { writePaxosSample } from './paxos-traces.js';
 import { writeClockSample } from './pending-clocks.js';
 import { writeQuarantineSamples } from './quarantine.js';
 import { writeBufferedRaftSample, writeRaftSample } from './raft-traces.js';
-import { readApi } from './read-api.js';
 import { writeRecoverySample } from './recovery-point.js';
-import { releasesDir } from './releases.js';
+import { readSample, releasesDir, releasesWith } from './releases.js';
 import { writeTokenSamples } from './replay-tokens.js';
-import {
-  writeAdapterSamples,
-  writeProjectSample,
-  writeProofSample,
-  writeScheduleSamples,
-  writeSegmentSample,
-} from './samples.js';
+import { writeProjectSample, writeProofSample, writeScheduleSamples, writeSegmentSample } from './samples.js';
 import { writeSearchSample } from './search-checkpoint.js';
-import { observeServers } from './servers.js';
+import { writeSettingsSample } from './settings.js';
 import { writeMemberSample, writeRaisedSample } from './stored-data.js';
 import { writeCopySample } from './unconfirmed-copies.js';
 
 /** The files recorded for a release. Each has a function that produces its JSON, and the number of levels to pretty-print. */
 const files: Readonly<Record<string, readonly [read: (root: string) => unknown, levels: number]>> = {
-  'api.json': [readApi, 2],
-  'commands.json': [readCommands, 1],
-  'error-codes.json': [readErrorCodes, 1],
-  'configuration.json': [readConfigurationFields, 1],
+  'settings.json': [writeSettingsSample, 2],
   'member.json': [writeMemberSample, 3],
   'nearly-full-member.json': [(root) => writeMemberSample(root, 1_000_000), 3],
   'raised-segment.json': [writeRaisedSample, 3],
-  'servers.json': [observeServers, 2],
-  'json-fields.json': [readStandaloneFields, 1],
-  'adapters.json': [writeAdapterSamples, 1],
   'project.json': [writeProjectSample, 2],
   'schedules.json': [writeScheduleSamples, 2],
   'segments.json': [writeSegmentSample, 2],
@@ -67,11 +50,9 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
 
 function format(value: unknown, levels: number, indent = ''): string {
   if (levels === 0 || typeof value !== 'object' || Array.isArray(value)) return JSON.stringify(value);
-  const lines = Object.entries(value ?? {}).map(([key, inner]) => {
-    // The exports of the API have an extra nesting level, for the entry point.
-    const innerLevels = indent === '' && key === 'exports' ? levels : levels - 1;
-    return `${indent} ${JSON.stringify(key)}: ${format(inner, innerLevels, `${indent} `)}`;
-  });
+  const lines = Object.entries(value ?? {}).map(
+    ([key, inner]) => `${indent} ${JSON.stringify(key)}: ${format(inner, levels - 1, `${indent} `)}`,
+  );
   if (lines.length === 0) return '{}';
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }
@@ -85,7 +66,12 @@ for (const [name, [read, levels]] of Object.entries(files)) {
   if (selected.length > 0 && !selected.includes(name)) continue;
   const file = join(dir, name);
   // A recorded file is never overwritten, because that would hide a breaking change.
-  const isNew = !existsSync(file);
-  if (isNew) writeFileSync(file, `${format(await read(resolve(root)), levels)}\n`);
-  console.log(`${isNew ? 'wrote' : 'kept'} ${file}`);
+  if (existsSync(file)) {
+    console.log(`kept ${file}`);
+    continue;
+  }
+  const text = `${format(await read(resolve(root)), levels)}\n`;
+  const twin = releasesWith(name).find((release) => readSample(join(release, name)) === text);
+  if (twin === undefined) writeFileSync(file, text);
+  console.log(twin === undefined ? `wrote ${file}` : `omitted ${name}, which equals that of ${twin}`);
 }

@@ -1,10 +1,9 @@
-// Samples of what a user of a release keeps: adapters, a project, schedules, trace segments and recorded proof strategies.
+// Samples of what a user of a release keeps: a project, schedules, trace segments and recorded proof strategies.
 // Each `write` function runs the release itself, so a baseline holds only what worked with that release.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageDir } from '../packages.mjs';
-import { executable, importPackage, thisClone, withScratch } from './clone.js';
+import { executable, importPackage, withScratch } from './clone.js';
 import { type Files, pack, unpack } from './stored-data.js';
 
 export const input = (name: string): string => join(import.meta.dirname, 'inputs', name);
@@ -12,37 +11,6 @@ export const input = (name: string): string => join(import.meta.dirname, 'inputs
 /** Runs a release's CLI, and returns its output. Throws unless the exit code is 0. */
 export function synod(root: string, ...args: string[]): string {
   return execFileSync(process.execPath, [executable(root), ...args], { encoding: 'utf8' });
-}
-
-/** The source of each adapter for inputs/Lock.tla, by name. */
-export type AdapterSamples = Readonly<Record<string, string>>;
-
-/** Returns the adapters that compile with a release. */
-export async function writeAdapterSamples(root: string): Promise<AdapterSamples> {
-  const samples: Record<string, string> = {};
-  for (const name of ['json-adapter', 'typed-adapter']) {
-    const source = readFileSync(input(`${name}.txt`), 'utf8');
-    const errors = await adapterErrors(root, source);
-    if (errors === '') samples[name] = source;
-    else console.log(`omitted ${name}, which does not compile with this release:\n${errors}`);
-  }
-  return samples;
-}
-
-/** Regenerates the types of Lock.tla with a clone's `synod types`, and returns the compiler's errors for an adapter. */
-export function adapterErrors(root: string, source: string): Promise<string> {
-  return withScratch(async ({ dir }) => {
-    synod(root, 'types', '--spec', input('Lock.tla'), '--out', join(dir, 'types.ts'));
-    const declarations = (name: string): string[] => [join(root, packageDir(root, name), 'dist/index.d.ts')];
-    const paths = { 'synod/conformance': declarations('conformance'), 'synod/tla': declarations('tla') };
-    const compilerOptions = { strict: true, noEmit: true, module: 'nodenext', skipLibCheck: true, paths };
-    writeFileSync(join(dir, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
-    writeFileSync(join(dir, 'package.json'), '{"type":"module"}');
-    writeFileSync(join(dir, 'adapter.ts'), source);
-    const tsc = join(thisClone, 'node_modules/.bin/tsc');
-    const { status, stdout } = spawnSync(tsc, ['-p', dir], { encoding: 'utf8' });
-    return status === 0 ? '' : `exit code ${status}: ${stdout}`;
-  });
 }
 
 /** A directory for `--project` with one model, and what `synod check` compared in it. */

@@ -9,7 +9,7 @@ import { insertMutants, sampleMutants } from './sample.mjs';
 
 /** The tests that are meant to notice a wrong verdict or write. */
 const testFiles =
-  /^(?:packages\/(?:shared\/checklist|checker\/(?:explorer|trace-validation|conformance|prover)|validate|main|cluster)|tools\/trace|tools\/dev\/setup\/test\/compatibility-(?!api)).*(?<!\.full|\.trial)\.test\.ts$/;
+  /^(?:packages\/(?:shared\/checklist|checker\/(?:explorer|trace-validation|conformance|prover)|validate|main|cluster)|tools\/trace|tools\/dev\/setup\/test\/compatibility-).*(?<!\.full|\.trial)\.test\.ts$/;
 
 /** The time for the tests of one mutant, as measured without it. */
 const budgetMs = 25_000;

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { clusterOf } from '@synod/roles';
 import { memoryNetwork, openLedger, startNode } from '@synod/runtime';
@@ -5,7 +6,8 @@ import { restoreBackup, type StoreMember, store } from '@synod/services';
 import { describe, expect, it } from 'vitest';
 import { thisClone, withScratch } from '../compatibility/clone.js';
 import { type LeaseSample, readIdleMinutes } from '../compatibility/lease-checkpoints.js';
-import { recorded } from '../compatibility/releases.js';
+import { readSample, recorded, releasesDir } from '../compatibility/releases.js';
+import { readSettings, type SettingsSample } from '../compatibility/settings.js';
 import {
   type Files,
   type MemberSample,
@@ -109,3 +111,22 @@ it('a single-decree node keeps the values that were chosen with version 661145b'
     expect(await proposed('law')).toEqual({ type: 'chosen', val: 'K' });
     expect(await proposed('law.2')).toEqual({ type: 'chosen', val: 'ü, "quoted" 𝕂' });
   }));
+
+it.each(recorded<SettingsSample>('settings.json'))(
+  'the settings files of %s give the same settings',
+  async (_, { files, settings }) => {
+    expect(await readSettings(thisClone, files)).toMatchObject(settings);
+  },
+);
+
+it('no sample is stored twice', () => {
+  const paths = readdirSync(releasesDir).flatMap((release) =>
+    readdirSync(join(releasesDir, release)).map((file) => join(release, file)),
+  );
+  const copies = [...Map.groupBy(paths, readSample).values()];
+  expect(copies.filter((group) => group.length > 1)).toEqual([]);
+});
+
+it('a baseline that no release has is an error', () => {
+  expect(() => recorded('absent.json')).toThrow('no release');
+});

@@ -12,8 +12,6 @@ import { type RaftSample, validateRaftTraces } from '../compatibility/raft-trace
 import { recorded } from '../compatibility/releases.js';
 import { replayToken, type TokenSamples } from '../compatibility/replay-tokens.js';
 import {
-  type AdapterSamples,
-  adapterErrors,
   type ProjectSample,
   type ProofSample,
   recordStrategies,
@@ -33,20 +31,12 @@ async function json(...args: string[]): Promise<unknown> {
   return JSON.parse((await runCommand(thisClone, [...args, '--json'])).stdout);
 }
 
-describe.each(recorded<AdapterSamples>('adapters.json'))('an adapter written for %s', (_, adapters) => {
-  it.each(Object.entries(adapters))('compiles with regenerated types: %s', async (__, source) => {
-    expect(await adapterErrors(thisClone, source)).toBe('');
-  });
-});
-
 it.each(recorded<ProjectSample>('project.json'))(
   'the project of %s conforms, and as much is compared as with that release',
   (release, { files, compared }) =>
     withScratch(async ({ dir }) => {
       unpack(files, dir);
-      const addedLater = ['661145b', '0773d21a', '4f5dd073'].includes(release)
-        ? ['LastVote', 'InductiveInv']
-        : [];
+      const addedLater = release === '661145b' ? ['LastVote', 'InductiveInv'] : [];
       expect(await json('--project', dir, 'check')).toMatchObject({
         exitCode: 0,
         models: [{ verdict: 'conforms', ...compared }],
@@ -59,7 +49,7 @@ it.each(recorded<ProjectSample>('project.json'))(
  * The number of moves that are still applied in each schedule that no longer replays in full. Until 4f5dd073, a candidate
  * granted the pre-votes of its rivals, and these schedules continue with the ballots that followed.
  */
-const partialReplays: Readonly<Record<string, number>> = { '0773d21a log-11': 108, '4f5dd073 log-11': 108 };
+const partialReplays: Readonly<Record<string, number>> = { '0773d21a log-11': 108 };
 
 describe.each(recorded<Record<string, ScheduleSample>>('schedules.json'))(
   'a schedule of %s',

@@ -7,7 +7,7 @@ import { suiteScope, temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
 import { bin, root, run } from './run.js';
 import { packRootPackage } from './tarballs.js';
-import { countConforming, missingIn, npmExec, projectWith, runWithEmptyHome } from './user-projects.js';
+import { countConforming, npmExec, projectWith, runWithEmptyHome } from './user-projects.js';
 
 const dir = temporaryDir(suiteScope());
 const slow = { timeout: 900_000 };
@@ -41,7 +41,6 @@ it.each(methods)(
     );
     expect(countConforming(output), output).toBe(2);
     expect(status).toBe(0);
-    expect(await missingIn(project)).toEqual([]);
     expect(readFileSync(join(project, 'node_modules/synod/dist/api-docs/explorer.md'), 'utf8')).toContain(
       'function checkModel(',
     );

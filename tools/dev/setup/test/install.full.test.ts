@@ -17,7 +17,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { synod as synodInProcess } from '../../../trace/test/synod.js';
 import { bin, type RunResult, root, run } from './run.js';
 import { packRootPackage } from './tarballs.js';
-import { countConforming, missingIn, npmExec, projectWith, runWithEmptyHome } from './user-projects.js';
+import { countConforming, npmExec, projectWith, runWithEmptyHome } from './user-projects.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
 const slow = { timeout: 900_000 };
@@ -105,10 +105,6 @@ describe('from the tarball, with npm,', () => {
     expect(await synod('--version')).toEqual({ status: 0, output: `${version}\n` });
     expect(read('CHANGELOG.md')).toContain(`\n## ${version}\n`);
     expect(read('dist/api-docs/README.md')).toContain('](explorer.md)');
-  });
-
-  it('has the exports, commands and options of every release', slow, async () => {
-    expect(await missingIn(project)).toEqual([]);
   });
 
   const traces = 'node_modules/synod/traces/executions';

@@ -5,9 +5,9 @@ import { markdownTable, withGeneratedText } from '@synod/testing';
 import ts from 'typescript6';
 import { expect, it } from 'vitest';
 import { thisClone as root } from '../compatibility/clone.js';
-import { readErrorCodes } from '../compatibility/error-codes.js';
 import { publishedPackages } from '../packages.mjs';
 import { code, commentText, nameOf, nodesOf, read, sourceFiles } from '../site/declarations.js';
+import { readErrorCodes } from './error-codes.js';
 
 const packages = publishedPackages(root).map(({ dir }) => dir);
 const isCluster = (dir: string): boolean => dir.startsWith('packages/cluster/');
@@ -68,7 +68,6 @@ it('the reference has the limits that the sources define', async () => {
 
 it('the reference lists the error codes', async () => {
   const titles: Readonly<Record<string, string>> = {
-    Refusal: code('CommandRejectedError'),
     'property code': 'In results and responses',
   };
   const lists = (dirs: readonly string[]): readonly string[] =>

@@ -1,9 +1,6 @@
 // Projects that install `synod` as users do: in an empty directory, with an empty home directory.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Api } from '../compatibility/api.js';
-import { readCommands } from '../compatibility/commands.js';
-import { missingNames, type Names, recorded } from '../compatibility/releases.js';
 import { type RunResult, run } from './run.js';
 
 /** The projects in one directory share a home directory, and so the caches of the package managers. */
@@ -46,20 +43,3 @@ export const npmExec = (program: string, ...args: string[]): string[] => [
 ];
 
 export const countConforming = (output: string): number => output.match(/^MC.* conforms$/gm)?.length ?? 0;
-
-/** The exported values, commands and options of earlier releases that an installation lacks. */
-export async function missingIn(project: string): Promise<readonly string[]> {
-  const commands = await readCommands(join(project, 'node_modules/synod'));
-  const missing = recorded<Names>('commands.json').flatMap(([, names]) => missingNames(names, commands));
-  // The entry points for test tools need their peer dependencies; the consumer test covers them.
-  const entries = recorded<Api>('api.json')
-    .flatMap(([, api]) => Object.entries(api.exports))
-    .filter(([entry]) => !/vitest|fast-check/.test(entry));
-  const imports = entries.map(([entry, names], index) => {
-    const values = Object.keys(names).filter((name) => !name.startsWith('type '));
-    return `import { ${values.map((name) => `${name} as ${name}$${index}`).join(', ')} } from '${entry.slice(1).replace('synod/main', 'synod')}';`;
-  });
-  writeFileSync(join(project, 'released.mjs'), imports.join('\n'));
-  const { status, output } = await runWithEmptyHome(process.execPath, ['released.mjs'], project);
-  return status === 0 ? missing : [...missing, output];
-}

@@ -1,10 +1,8 @@
-// Extracts the error codes from the sources of the published packages. Most error classes type `code` as a string, so
-// the API snapshot of a release does not list the codes.
+// Extracts the error codes from the sources of the published packages, because most error classes type `code` as a string.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript6';
 import { publishedPackages } from '../packages.mjs';
-import { type Names, sortedSet } from './releases.js';
 
 /** The exported error classes whose constructor takes a code as its first argument. Codes are grouped by class, so they can move between files. */
 const errorClasses = [
@@ -19,9 +17,6 @@ const errorClasses = [
   'ServiceError',
   'SynodError',
 ];
-
-/** Maps each renamed class to its old name, which the snapshots of earlier releases use. */
-const recordedNames: Readonly<Record<string, string>> = { CommandRejectedError: 'Refusal' };
 
 /** The group of codes that are returned in a `code` property rather than thrown. */
 const propertyGroup = 'property code';
@@ -41,7 +36,7 @@ const codeInObject = /[{,]\s+code\s*[:,}]/;
 export function readErrorCodes(
   root: string,
   packageDirs: readonly string[] = publishedPackages(root).map(({ dir }) => dir),
-): Names {
+): Readonly<Record<string, readonly string[]>> {
   const files = sourceFiles(root, packageDirs);
   const nodesWith = (pattern: RegExp): readonly ts.Node[] =>
     files.flatMap(({ text, nodes }) => (pattern.test(text) ? nodes() : []));
@@ -55,7 +50,7 @@ export function readErrorCodes(
       if (argument !== undefined) origins.push([group, argument]);
     }
   };
-  for (const name of errorClasses) followCalls(recordedNames[name] ?? name, name, 0);
+  for (const name of errorClasses) followCalls(name, name, 0);
 
   const codes: Record<string, string[]> = {};
   const seen = new Map<ts.Node, Set<string>>();
@@ -90,7 +85,7 @@ export function readErrorCodes(
   return Object.fromEntries(
     Object.keys(codes)
       .toSorted()
-      .map((group) => [group, sortedSet(codes[group] ?? [])]),
+      .map((group) => [group, [...new Set(codes[group])].toSorted()]),
   );
 }
 
