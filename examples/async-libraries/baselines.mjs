@@ -47,5 +47,8 @@ export async function failsUnderFastCheck(model, scenario) {
       runNext: () => scheduler.waitNext(1),
     }),
   );
-  return (await fc.check(property, { numRuns: 300, seed: 1, endOnFailure: true })).failed;
+  return fc.assert(property, { numRuns: 300, seed: 1, endOnFailure: true }).then(
+    () => false,
+    () => true,
+  );
 }

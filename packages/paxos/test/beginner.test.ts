@@ -40,16 +40,16 @@ it('names the action that is not enabled', () => {
   expect(() => single(IncreaseMaxBal(V(k, promised), 'a', 0))).toThrow('b > maxBal[a]');
 });
 
-it('prints states as TLA+ in strings and counterexamples', () => {
+it('prints states as TLA+ in strings and counterexamples', async () => {
   expect([promised.maxBal].map(String)).toEqual(['[a |-> 0]']);
   const states = [promised, V(k, promised), ...Array.from(Next(k, start), ({ state }) => state)];
   expect(states.map(String)).toEqual(states.map(key));
-  expect(() =>
+  await expect(
     fc.assert(
       fc.property(fc.constant(promised), () => false),
       { seed: 1 },
     ),
-  ).toThrow(key(promised));
+  ).rejects.toThrow(key(promised));
 });
 
 it('prints states as TLA+ in diffs', ({ task }) => {

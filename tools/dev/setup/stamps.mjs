@@ -14,7 +14,10 @@ import { packageDirs } from './packages.mjs';
 export function isInstalled(root, scope) {
   // `npm install` in the clone removes the links to the tools, but not pnpm's metadata.
   if (!existsSync(join(root, 'node_modules', scope === 'cli' ? 'typescript' : 'turbo'))) return false;
-  const lockfile = read(join(root, 'pnpm-lock.yaml'));
+  // The first document of the lockfile pins pnpm itself.
+  const lockfile = read(join(root, 'pnpm-lock.yaml'))
+    .split(/^---\r?\n/m)
+    .at(-1);
   // pnpm keeps a copy of the lockfile that lists the installed packages, regardless of how pnpm was invoked.
   if (read(join(root, 'node_modules/.pnpm/lock.yaml')) === lockfile) return true;
   return scope === 'cli' && read(stampFile(root, 'installed')) === installFingerprint(root);

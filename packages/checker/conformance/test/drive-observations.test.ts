@@ -94,7 +94,10 @@ it.each<[string, Assertion]>([
   [
     'driven',
     (target, adapter, strict) =>
-      fc.assert(driven(target, adapter, { strict }), { ...random, includeErrorInReport: true }),
+      fc.assert(driven(target, adapter, { strict }), {
+        ...random,
+        plugins: [fc.defaultReporter({ includeErrorInReport: true })],
+      }),
   ],
 ])('%s tells a complete state from a partial one', async (name, assertion) => {
   const named = { ...model, name };

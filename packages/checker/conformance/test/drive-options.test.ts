@@ -140,15 +140,16 @@ it('keeps a failure if the time runs out while it is shrunk', async () => {
 it("fails if a run exceeds fast-check's timeout", async () => {
   const adapter = { ...lampsAdapter(), step: () => new Promise<boolean>(() => {}) };
   const examples = [[['Light({0})']]] as const;
-  // oxlint-disable-next-line typescript/no-deprecated -- older versions of fast-check have no plugins
-  const error = await errorOf(assertDriven(lamps, adapter, { timeout: 1, examples, endOnFailure: true }));
+  const error = await errorOf(
+    assertDriven(lamps, adapter, { plugins: [fc.timeout(1)], examples, endOnFailure: true }),
+  );
   expect(error).toMatchObject({ name: 'SynodError', code: 'diverges' });
   expect(error.events).toEqual([{ type: 'Light', chosen: new Set([0]) }]);
 });
 
 it('driven sends native values, and fails with events', async () => {
   await fc.assert(driven(lamps, lampsAdapter()));
-  const { cause } = await errorOf(await fc.assert(driven(lamps, lampsAdapter(1))));
+  const { cause } = await errorOf(fc.assert(driven(lamps, lampsAdapter(1))));
   expect(cause).toMatchObject({ code: 'diverges', events: [{ type: 'Light', chosen: new Set([0, 1]) }] });
   expect(() => driven(lamps, lampsAdapter(), { timeoutMs: 1 } as object)).toThrow('timeoutMs');
 });
@@ -248,7 +249,7 @@ Next == Turn \/ LockOut
     expect(await unchecked(model, adapter)).toEqual(['the effect of LockOut: uncompared-action']);
     const options = { deny: ['uncompared-action'] } as const;
     await expect(assertDriven(model, adapter, options)).rejects.toThrow('LockOut');
-    const { cause } = await errorOf(await fc.assert(driven(model, adapter, options)));
+    const { cause } = await errorOf(fc.assert(driven(model, adapter, options)));
     expect(cause).toMatchObject({ code: 'inconclusive' });
   });
 

@@ -47,7 +47,7 @@ function describeModel({ cells }: Model, terms: readonly Term[]): readonly Term[
 }
 
 test('the axioms never imply a wrong value for a generated formula', async () => {
-  const [translate, pick] = [await createTranslator(), createPicker()];
+  const [translate, pick] = [await createTranslator(), await createPicker()];
   const solver = createSolver(createDeadline({}));
   let decided = 0;
   try {

@@ -7,7 +7,7 @@ import { exact, generate, generateState, integers } from './generate.js';
 import { createPicker, runs } from './support.js';
 
 test('the SMT encoding agrees with the explicit evaluator on well-defined generated formulas', async () => {
-  const [translate, pick] = [await createTranslator(), createPicker()];
+  const [translate, pick] = [await createTranslator(), await createPicker()];
   const seen = { true: 0, false: 0, undefined: 0, stricter: 0 };
   for (let run = 0; run < runs(250); run++) {
     const text = generate(exact, 'bool', pick([2, 3, 3, 4]), pick);

@@ -17,9 +17,9 @@ async function unexpected(
 }
 
 test('no false theorem is proved, or skipped as liveness', async () => {
-  expect(await unexpected(falseTheorems(createPicker(), runs(40)), ['failed', 'unknown'])).toEqual([]);
+  expect(await unexpected(falseTheorems(await createPicker(), runs(40)), ['failed', 'unknown'])).toEqual([]);
 });
 
 test('true theorems of the same kind are proved', async () => {
-  expect(await unexpected(trueTheorems(createPicker(), runs(12)), ['proved'])).toEqual([]);
+  expect(await unexpected(trueTheorems(await createPicker(), runs(12)), ['proved'])).toEqual([]);
 });

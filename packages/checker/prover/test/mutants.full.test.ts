@@ -121,7 +121,7 @@ test.for(Object.keys(subjects))(
   { timeout: mutantsSetting === undefined ? 300_000 : 0 },
   async (module) => {
     expect(await refutedTheorems(module, { name: 'the original', text: bundled(module) })).toEqual([]);
-    const pick = createPicker();
+    const pick = await createPicker();
     const remaining = new Set(await mutantsOf(module, bundled(module)));
     const total = remaining.size;
     const outcomes = new Map<string, string>();

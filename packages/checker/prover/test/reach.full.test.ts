@@ -18,10 +18,10 @@ async function expectOutcomes(files: Files): Promise<void> {
   expect(wrong).toEqual([]);
 }
 
-test('no generated false theorem about folds is proved', () =>
+test('no generated false theorem about folds is proved', async () =>
   expectOutcomes(
     withFolds(
-      falseSums(createPicker(), runs(12))
+      falseSums(await createPicker(), runs(12))
         .map(({ text }) => text)
         .join('\n'),
     ),

@@ -34,7 +34,7 @@ async function isProvedByRules(solver: Solver, text: string, rlimitMillions: num
 }
 
 test('the rules for witnesses prove exactly the true generated formulas', async () => {
-  const [pick, solver] = [createPicker(), createSolver(createDeadline({}))];
+  const [pick, solver] = [await createPicker(), createSolver(createDeadline({}))];
   const formulas = new Map(
     witnessTemplates
       .flatMap((template) => Array.from({ length: runs(4) }, () => template(pick)))

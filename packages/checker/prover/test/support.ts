@@ -62,7 +62,10 @@ export const runs = (count: number): number => Math.ceil(count * Number(process.
 export type Pick = <Item>(items: readonly Item[]) => Item;
 
 /** Picks items at random, with the seed in SYNOD_SEED. */
-export function createPicker(): Pick {
-  const [numbers] = fc.sample(fc.noBias(fc.iterator(fc.nat(), { minLength: Infinity })), 1);
+export async function createPicker(): Promise<Pick> {
+  const [numbers] = await fc.sample(
+    fc.noBias(fc.iterator(fc.nat(), { minLength: Infinity, noHistory: true })),
+    { numRuns: 1 },
+  );
   return <Item>(items: readonly Item[]) => items[(numbers?.next().value as number) % items.length] as Item;
 }

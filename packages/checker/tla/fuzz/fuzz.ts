@@ -139,7 +139,7 @@ const [runs, seed, only] = [
 ];
 if (values.job !== undefined) {
   await runJob(JSON.parse(values.job) as Job);
-  process.disconnect();
+  process.disconnect?.();
 } else if (![runs, seed, only ?? 0].every((number) => Number.isSafeInteger(number) && number >= 0)) {
   console.error('--runs, --seed and --only must be non-negative integers.');
   process.exitCode = 2;

@@ -34,7 +34,9 @@ const slow = 1_800_000;
 /** The fixed seeds reach every rule. SYNOD_RUNS adds random ones. */
 const seeds = [
   ...Array.from({ length: 16 }, (_, seed) => seed),
-  ...(await fc.sample(fc.noBias(fc.nat()), Math.max(0, (fc.readConfigureGlobal().numRuns ?? 0) - 100) / 4)),
+  ...(await fc.sample(fc.noBias(fc.nat()), {
+    numRuns: Math.max(0, (fc.readConfigureGlobal().numRuns ?? 0) - 100) / 4,
+  })),
 ];
 
 interface Run {

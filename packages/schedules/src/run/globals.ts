@@ -142,7 +142,7 @@ function replaceClocks(): void {
   const fakeNow = clock.Temporal?.Now ?? {};
   // The fake functions call the real `timeZoneId`, which reads no clock.
   const readers = Object.keys(fakeNow).filter((name) => name !== 'timeZoneId');
-  forward(Reflect.get(globalThis, 'Temporal')?.Now, fakeNow, readers);
+  forward(Temporal.Now, fakeNow, readers);
   replace(process, ['uptime'], (sandbox) => (uptimeMs + sandbox.readClock()) / 1000);
   const construct = (original: DateConstructor, args: unknown[], target: Callable): object => {
     const sandbox = args.length === 0 ? activeSandbox() : undefined;

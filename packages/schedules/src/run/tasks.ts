@@ -1,4 +1,4 @@
-import { inspect, types } from 'node:util';
+import { inspect } from 'node:util';
 
 export interface RunError {
   readonly title: string;
@@ -135,5 +135,5 @@ export function isAssertionError(cause: unknown): boolean {
 }
 
 export function errorText(cause: unknown): string {
-  return types.isNativeError(cause) || cause instanceof Error ? String(cause) : inspect(cause);
+  return Error.isError(cause) || cause instanceof Error ? String(cause) : inspect(cause);
 }

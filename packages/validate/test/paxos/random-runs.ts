@@ -44,7 +44,7 @@ const run = fc
     return lines;
   });
 
-export const runs = await fc.sample(run, { seed: 1, numRuns: 200, unbiased: true });
+export const runs = await fc.sample(run, { seed: 1, numRuns: 200, plugins: [fc.unbiased()] });
 
 export function withTuple([action, node, ...rest]: Line): Line {
   const position = action === 'PromiseAll' ? 0 : 1;

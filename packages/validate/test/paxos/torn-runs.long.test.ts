@@ -46,8 +46,8 @@ function withNames(text: string) {
   return JSON.stringify({ params: named, action, ...rest });
 }
 
-const runs = await fc.sample(correctRun, { seed: 1, numRuns: 12, unbiased: true });
-const draws = await fc.sample(fc.nat(9999), { seed: 2, numRuns: 9973, unbiased: true });
+const runs = await fc.sample(correctRun, { seed: 1, numRuns: 12, plugins: [fc.unbiased()] });
+const draws = await fc.sample(fc.nat(9999), { seed: 2, numRuns: 9973, plugins: [fc.unbiased()] });
 
 it.each(Object.entries({ total: trace, split, clock: clocked('clock'), causal: clocked('causal') }))(
   'no torn line turns a correct run into a violation (%s)',

@@ -31,7 +31,8 @@ export const areas: readonly string[] = [...Object.keys(patterns), 'other'];
 
 /** @param file a path relative to the root */
 export const areaOf = (file: string): string =>
-  areas.find((area) => patterns[area]?.some((pattern) => pattern.test(file))) ?? 'other';
+  Object.entries(patterns).find(([, matching]) => matching.some((pattern) => pattern.test(file)))?.[0] ??
+  'other';
 
 /** The areas that a mode of vitest names, or all of them if it names none. */
 export function areasOfMode(mode: string): readonly string[] {

@@ -53,9 +53,9 @@ export function buildPlan(
   const primed = defaultLabel !== undefined;
   const effects = createEffectAnalysis(input.lowering, primed);
   const isLarge = inlinedSize(formula, effects) > 20_000;
-  const tables = {
+  const tables: Pick<Planner, 'remainders' | 'joins' | 'terminals' | 'procedures' | 'around'> = {
     remainders: new Set<Formula>(),
-    joins: new WeakMap() as Planner['joins'],
+    joins: new WeakMap(),
     terminals: new WeakSet<Continuation>(),
     procedures: [],
     around: [],

@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { type Parcels, parcelsModel } from '../../test/parcels.js';
-import { type Adapter, assertDriven, driven, type ModelBehaviour } from './index.js';
+import { type Adapter, assertDriven, driven } from './index.js';
 
 const model = parcelsModel();
 type Shop = { readonly [list in Parcels['variables']]: Set<string> };
@@ -142,7 +142,7 @@ describe('a diverging implementation', () => {
   });
 
   it('also fails fc.assert', async () => {
-    const message = await failure(await fc.assert(driven(model, lossyAdapter()), { seed: 1 }));
+    const message = await failure(fc.assert(driven(model, lossyAdapter()), { seed: 1 }));
     expect(message).toMatch(/Counterexample: \[Pack/);
   });
 });
@@ -171,11 +171,35 @@ describe('examples', () => {
   });
 });
 
-it('a custom reporter receives the run details instead of an error', async () => {
-  const asyncReporter = vi.fn<(details: fc.RunDetails<[ModelBehaviour<Parcels>]>) => Promise<void>>();
-  // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
-  await assertDriven(model, lossyAdapter(), { seed: 1, asyncReporter });
-  expect(asyncReporter.mock.calls[0]?.[0].failed).toBe(true);
+describe('plugins', () => {
+  const reporter = (onAllRunsComplete: (details: { failed: boolean }) => void) => () => ({
+    onAllRunsComplete,
+  });
+
+  it.each([false, true])(
+    'see a failure, but cannot hide it: noDefaultPlugins %s',
+    async (noDefaultPlugins) => {
+      const report = vi.fn<(details: { failed: boolean }) => void>();
+      const options = { seed: 1, numRuns: 50, noDefaultPlugins, plugins: [reporter(report)] };
+      await assertDriven(model, shop(), options);
+      await expect(assertDriven(model, lossyAdapter(), options)).rejects.toMatchObject({ code: 'diverges' });
+      expect(report.mock.calls.map(([{ failed }]) => failed)).toEqual([false, true]);
+    },
+  );
+
+  it('may replace the message', async () => {
+    const plugins = [reporter(({ failed }) => expect(failed, 'my message').toBe(false))];
+    await expect(assertDriven(model, lossyAdapter(), { seed: 1, plugins })).rejects.toThrow('my message');
+  });
+
+  it.each(['timeout', 'reporter', 'asyncReporter', 'interruptAfterTimeLimit'])(
+    'replace the option %s, which fast-check would ignore',
+    async (name) => {
+      await expect(assertDriven(model, shop(), { [name]: 1 })).rejects.toMatchObject({
+        code: 'unknown-option',
+      });
+    },
+  );
 });
 
 it('an adapter with unknown variables, parameters or actions does not compile', () => {

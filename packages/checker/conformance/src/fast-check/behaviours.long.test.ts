@@ -17,7 +17,7 @@ const labels = ({ behaviour }: Pick<ModelBehaviour, 'behaviour'>) =>
   behaviour.steps.map(({ label }) => label.key);
 const share = (part: number, total: number): number => part / total;
 
-describe.each(models)('behaviours of %s', (_, model) => {
+describe.each(models)('behaviours of %s', async (_, model) => {
   const graph = model.graph();
   const json = (state: number) =>
     Object.fromEntries(graph.variables.map((name, i) => [name, toJson(graph.values(state)[i] ?? '')]));
@@ -29,7 +29,7 @@ describe.each(models)('behaviours of %s', (_, model) => {
       stepTexts.add(`${texts[from]} ${label?.key} ${texts[graph.targets[step] ?? -1]}`);
     }
   }
-  const sample = fc.sample(behaviours(model), { seed: 7, numRuns: 100 });
+  const sample = await fc.sample(behaviours(model), { seed: 7, numRuns: 100 });
 
   it('start in an initial state and follow the transitions of the model', () => {
     const initial = graph.initial.map((state) => texts[state]);
@@ -67,16 +67,16 @@ describe.each(models)('behaviours of %s', (_, model) => {
     expect(share(stuttering.length, all)).toBeLessThan(0.3);
   });
 
-  it('depend only on the random source', () => {
-    const resampled = [...sample.keys()].map((i) =>
-      fc.sample(behaviours(model), { seed: 7, path: `${i}`, numRuns: 1 }).map(labels),
+  it('depend only on the random source', async () => {
+    const resampled = await Array.fromAsync(sample.keys(), async (i) =>
+      (await fc.sample(behaviours(model), { seed: 7, path: `${i}`, numRuns: 1 })).map(labels),
     );
     expect(resampled).toEqual(sample.map((behaviour) => [labels(behaviour)]));
   });
 });
 
 it('generation does not depend on earlier queries to the state space', async () => {
-  const runs = Array.from({ length: 2 }, () =>
+  const runs = await Array.fromAsync({ length: 2 }, () =>
     fc.sample(behaviours(parcelsModel()), { seed: 3, numRuns: 20 }),
   );
   const late = await fc.sample(behaviours(parcelsModel()), { seed: 3, path: '15', numRuns: 1 });
@@ -85,22 +85,24 @@ it('generation does not depend on earlier queries to the state space', async () 
 });
 
 describe('the length of a behaviour', () => {
-  const lengths = (constraints: Parameters<typeof behaviours>[1]) =>
-    fc.sample(behaviours(paxos, constraints), { seed: 1, numRuns: 200 }).map(({ steps }) => steps.length);
+  const lengths = async (constraints: Parameters<typeof behaviours>[1]) =>
+    (await fc.sample(behaviours(paxos, constraints), { seed: 1, numRuns: 200 })).map(
+      ({ steps }) => steps.length,
+    );
 
-  it('is at most maxLength, and often short', () => {
-    const sampledLengths = lengths({ maxLength: 12 });
+  it('is at most maxLength, and often short', async () => {
+    const sampledLengths = await lengths({ maxLength: 12 });
     expect(Math.max(...sampledLengths)).toBe(12);
     expect(sampledLengths.filter((length) => length <= 3).length).toBeGreaterThan(30);
   });
 
-  it('is at least minLength, and exactly minLength if maxLength equals it', () => {
-    expect(Math.min(...lengths({ minLength: 9 }))).toBe(9);
-    expect(new Set(lengths({ minLength: 50 }))).toEqual(new Set([50]));
+  it('is at least minLength, and exactly minLength if maxLength equals it', async () => {
+    expect(Math.min(...(await lengths({ minLength: 9 })))).toBe(9);
+    expect(new Set(await lengths({ minLength: 50 }))).toEqual(new Set([50]));
   });
 
-  it('respects the size option', () => {
-    expect(Math.max(...lengths({ size: 'xsmall' }))).toBeLessThan(5);
+  it('respects the size option', async () => {
+    expect(Math.max(...(await lengths({ size: 'xsmall' })))).toBeLessThan(5);
   });
 
   it('reaches minLength even if most behaviours end earlier', async () => {
@@ -111,10 +113,10 @@ describe('the length of a behaviour', () => {
     expect(samples.map(({ steps }) => steps.length)).toEqual(samples.map(() => 6));
   });
 
-  it('is rejected if it is invalid or no behaviour is that long', () => {
+  it('is rejected if it is invalid or no behaviour is that long', async () => {
     expect(() => behaviours(paxos, { minLength: 5, maxLength: 4 })).toThrow('minLength 5 and maxLength 4');
     expect(() => behaviours(paxos, { maxLength: -1 })).toThrow('0 <= minLength <= maxLength');
-    expect(() => fc.sample(behaviours(deadEnds(), { minLength: 7 }), 1)).toThrow(
+    await expect(fc.sample(behaviours(deadEnds(), { minLength: 7 }))).rejects.toThrow(
       'no behaviour of Line has 7 steps; reduce minLength',
     );
   });

@@ -9,6 +9,14 @@ const paxos = (await paxosTiny()) as unknown as Model;
 const parcels = parcelsModel() as unknown as Model;
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
+/** Runs a property, and returns its result instead of throwing it. */
+async function check<T>(property: fc.Property<T>, parameters: fc.Parameters<T>): Promise<fc.RunDetails<T>> {
+  const { promise, resolve } = Promise.withResolvers<fc.RunDetails<T>>();
+  const plugins = [() => ({ onAllRunsComplete: resolve })];
+  await fc.assert(property, { ...parameters, noDefaultPlugins: true, plugins });
+  return promise;
+}
+
 const labels = ({ behaviour }: ModelBehaviour): readonly string[] =>
   behaviour.steps.map(({ label }) => label.key);
 /** Whether the last required step is taken, with all the others before it. */
@@ -62,15 +70,15 @@ const cases: readonly [string, Model, readonly string[], readonly string[]][] = 
 describe.each(cases)(
   'a 40-step behaviour of %s whose failure needs three steps',
   (_, model, required, expected) => {
-    it.each(seeds)('shrinks to those steps and the ones that enable them: seed %i', (seed) => {
+    it.each(seeds)('shrinks to those steps and the ones that enable them: seed %i', async (seed) => {
       const fails = (taken: readonly string[]): boolean => endsIn(taken, required);
       const property = (constraints: BehaviourConstraints) =>
         fc.property(behaviours(model, constraints), (behaviour) => !fails(labels(behaviour)));
       const long = { minLength: 40, maxLength: 40 };
-      const first = fc.check(property(long), { seed, numRuns: 10_000, endOnFailure: true })
+      const first = (await check(property(long), { seed, numRuns: 10_000, endOnFailure: true }))
         .counterexample?.[0];
       expect(first?.steps).toHaveLength(40);
-      const { counterexample, numShrinks } = fc.check(property({}), {
+      const { counterexample, numShrinks } = await check(property({}), {
         examples: [[first as ModelBehaviour]],
         numRuns: 1,
       });
@@ -86,14 +94,14 @@ describe.each(cases)(
   },
 );
 
-it('a behaviour given as labels is shrunk', () => {
+it('a behaviour given as labels is shrunk', async () => {
   const written = ['Phase1a(1)', 'Phase1a(0)', 'Phase1b(a3)', 'Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)'];
   const property = fc.property(behaviours(paxos), (input) => {
     const taken = Array.isArray(input) ? (input as readonly string[]) : labels(input);
     return !endsIn(taken, ['Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)']);
   });
   const examples: [ModelBehaviour][] = [[written as unknown as ModelBehaviour]];
-  const { counterexample } = fc.check(property, { examples, numRuns: 1 });
+  const { counterexample } = await check(property, { examples, numRuns: 1 });
   expect(counterexample?.map(labels)).toEqual([
     ['Phase1a(1)', 'Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)'],
   ]);

@@ -90,7 +90,7 @@ function fieldsOf(value: object, names: readonly PropertyKey[]): readonly unknow
   const fields: unknown[] = [];
   for (const name of names) {
     // A stack trace depends on the caller, so it would make a pure function look nondeterministic.
-    if (name === 'stack' && types.isNativeError(value)) continue;
+    if (name === 'stack' && Error.isError(value)) continue;
     fields.push(name, (value as Record<PropertyKey, unknown>)[name]);
   }
   return fields;

@@ -113,7 +113,7 @@ describe('readDotValues agrees with readDot', () => {
   });
 
   test('when values rarely recur', async () => {
-    const random = await fc.sample(value, 1500);
+    const random = await fc.sample(value, { numRuns: 1500 });
     const text = dotGraph(random);
     const events = await asValues([text]);
     expect(events).toEqual(await asText([text]));

@@ -184,7 +184,7 @@ function copyOfValue(value: unknown): unknown {
 }
 
 function thrownBy(name: string, cause: unknown): ProgramError {
-  const text = types.isNativeError(cause) ? `${cause.name}: ${cause.message}` : inOneLine(cause);
+  const text = Error.isError(cause) ? `${cause.name}: ${cause.message}` : inOneLine(cause);
   const remedy =
     name === 'reduce' ? '\nIf that is how it rejects an event, catch the error and return the state' : '';
   return new ProgramError('program-failed', `${name} threw ${text}${remedy}`, { cause });

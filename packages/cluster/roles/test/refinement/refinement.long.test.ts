@@ -160,13 +160,12 @@ describe('the refinement check detects', () => {
     ['a learner that accepts a single vote', learnsFromOneVote, /reports that \w is chosen/],
     ['a learner that treats a proposal as chosen', learnsFromProposals, /reports that \w is chosen/],
     ['a learner that gives up too soon', dropsVotes, /reports that nothing is chosen below 99/],
-  ])('%s', (_, createNode, message) => {
+  ])('%s', async (_, createNode, message) => {
     const property = fc.property(
       choices,
       (schedule) => void run(clusterOf(threeAcceptors, { lastBallot }), schedule, createNode),
     );
-    const { failed, errorInstance } = fc.check(property, { seed: 6, numRuns: 500, endOnFailure: true });
-    expect(failed).toBe(true);
-    expect((errorInstance as Error).message).toMatch(message);
+    const running = fc.assert(property, { seed: 6, numRuns: 500, endOnFailure: true });
+    await expect(running).rejects.toMatchObject({ cause: { message: expect.stringMatching(message) } });
   });
 });

@@ -64,7 +64,7 @@ function partsOf(value: object): readonly unknown[] {
   if (types.isSet(value)) return [...value];
   if (types.isDate(value) || types.isBoxedPrimitive(value)) return [value.valueOf()];
   if (types.isRegExp(value)) return [String(value)];
-  if (types.isNativeError(value)) return [value.name, value.message, value.cause];
+  if (Error.isError(value)) return [value.name, value.message, value.cause];
   if (types.isAnyArrayBuffer(value)) return [new Uint8Array(value)];
   if (ArrayBuffer.isView(value))
     return [Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')];

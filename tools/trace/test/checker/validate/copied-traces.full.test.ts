@@ -41,7 +41,7 @@ const rounds = await fc.sample(
       { minLength: 3, maxLength: 3 },
     ),
   ),
-  Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 2),
+  { numRuns: Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 2) },
 );
 
 /** Keeps a fraction of a member's bytes. The cut is usually in the middle of a line. */

@@ -1,11 +1,10 @@
 // Preloaded with `node --import`. Applies the patches in SYNOD_PATCHES to compiled modules as they are loaded.
-import { register } from 'node:module';
-import { isMainThread } from 'node:worker_threads';
+import { registerHooks } from 'node:module';
 
-if (isMainThread) register(import.meta.url);
+registerHooks({ load });
 
-export async function load(url, context, nextLoad) {
-  const loaded = await nextLoad(url, context);
+function load(url, context, nextLoad) {
+  const loaded = nextLoad(url, context);
   for (const { file, find, replace } of JSON.parse(process.env.SYNOD_PATCHES)) {
     if (!url.endsWith(file)) continue;
     const parts = String(loaded.source).split(find);
