@@ -194,8 +194,8 @@ importers:
         specifier: 0.0.24
         version: 0.0.24(cac@7.1.1)(commander@15.1.0)
       '@msgpack/msgpack':
-        specifier: 3.1.5
-        version: 3.1.5
+        specifier: 3.1.3
+        version: 3.1.3
       '@prometheus-io/client':
         specifier: 0.16.1
         version: 0.16.1
@@ -535,8 +535,8 @@ importers:
   packages/cluster/runtime:
     dependencies:
       '@msgpack/msgpack':
-        specifier: 3.1.5
-        version: 3.1.5
+        specifier: 3.1.3
+        version: 3.1.3
       '@prometheus-io/client':
         specifier: 0.16.1
         version: 0.16.1
@@ -559,8 +559,8 @@ importers:
   packages/cluster/services:
     dependencies:
       '@msgpack/msgpack':
-        specifier: 3.1.5
-        version: 3.1.5
+        specifier: 3.1.3
+        version: 3.1.3
       '@prometheus-io/client':
         specifier: 0.16.1
         version: 0.16.1
@@ -1306,8 +1306,8 @@ importers:
         specifier: 0.0.24
         version: 0.0.24(cac@7.1.1)(commander@15.1.0)
       '@msgpack/msgpack':
-        specifier: 3.1.5
-        version: 3.1.5
+        specifier: 3.1.3
+        version: 3.1.3
       '@prometheus-io/client':
         specifier: 0.16.1
         version: 0.16.1
@@ -1955,8 +1955,8 @@ packages:
   '@microsoft/tsdoc@0.17.1':
     resolution: {integrity: sha512-VHyYyyoH63jFoO3shpw9Zfijk5v/9p/VrClW35z0/q6ooK7sSmxpzOkS4iZPxs3vO4XtBW4H38HRAKkAMIK7DA==}
 
-  '@msgpack/msgpack@3.1.5':
-    resolution: {integrity: sha512-Ei/VJorq8hc5Fc5/V5yPE3FPvqYyZ+l2G2QtjPbdgd6E9TB8mQ6JkJigdiivO1iRmrWTMAR2AEFfXLX00y+MVg==}
+  '@msgpack/msgpack@3.1.3':
+    resolution: {integrity: sha512-47XIizs9XZXvuJgoaJUIE2lFoID8ugvc0jzSHP+Ptfk8nTbnR8g788wv48N03Kx0UkAv559HWRQ3yzOgzlRNUA==}
     engines: {node: '>= 18'}
 
   '@napi-rs/wasm-runtime@1.3.0':
@@ -4549,7 +4549,7 @@ snapshots:
 
   '@microsoft/tsdoc@0.17.1': {}
 
-  '@msgpack/msgpack@3.1.5': {}
+  '@msgpack/msgpack@3.1.3': {}
 
   '@napi-rs/wasm-runtime@1.3.0(@emnapi/core@2.0.0-beta.3)(@emnapi/runtime@2.0.0-beta.3)':
     dependencies:

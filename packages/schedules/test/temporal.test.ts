@@ -1,4 +1,3 @@
-// The CI stage `node24` runs this file on Node 26, the first release with Temporal.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { assertSchedules } from '../src/index.js';
@@ -6,16 +5,13 @@ import { silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
-const hasTemporal = Number.parseInt(process.versions.node, 10) >= 26;
 const dayMs = 86_400_000;
 
-describe.runIf(hasTemporal)('Temporal.Now', { tags: 'optional' }, () => {
-  const temporal = Reflect.get(globalThis, 'Temporal');
-
+describe('Temporal.Now', () => {
   it.each([[[]], [['Asia/Tokyo']]])('follows the virtual clock, with the arguments %j', async (args) => {
-    const realZone = temporal.Now.timeZoneId();
+    const realZone = Temporal.Now.timeZoneId();
     const expectTime = (ms: number): void => {
-      const instant = temporal.Instant.fromEpochMilliseconds(ms);
+      const instant = Temporal.Instant.fromEpochMilliseconds(ms);
       const zoned = instant.toZonedDateTimeISO(args[0] ?? realZone);
       const expected = {
         instant,
@@ -25,9 +21,9 @@ describe.runIf(hasTemporal)('Temporal.Now', { tags: 'optional' }, () => {
         plainDateISO: zoned.toPlainDate(),
         plainTimeISO: zoned.toPlainTime(),
       };
-      expect(Object.keys(expected).toSorted()).toEqual(Object.getOwnPropertyNames(temporal.Now).toSorted());
+      expect(Object.keys(expected).toSorted()).toEqual(Object.getOwnPropertyNames(Temporal.Now).toSorted());
       for (const [name, value] of Object.entries(expected))
-        expect(String(temporal.Now[name](...args)), name).toBe(String(value));
+        expect(String(Temporal.Now[name](...args)), name).toBe(String(value));
     };
     await assertSchedules(async ({ spawn, pause }) => {
       expectTime(Date.UTC(2030, 0, 1));
@@ -43,7 +39,7 @@ describe.runIf(hasTemporal)('Temporal.Now', { tags: 'optional' }, () => {
       const buy = async (): Promise<void> => {
         const earlier = receipts;
         await pause('payment');
-        receipts = [...earlier, String(temporal.Now.plainDateISO())];
+        receipts = [...earlier, String(Temporal.Now.plainDateISO())];
       };
       await Promise.all([spawn('ada', buy), spawn('bob', buy)]);
       expect(receipts.length, 'a receipt is lost').toBe(2);

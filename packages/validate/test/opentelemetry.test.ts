@@ -1,6 +1,6 @@
 import { JsonLogsSerializer, JsonTraceSerializer } from '@opentelemetry/otlp-transformer';
 import { LoggerProvider, type ReadableLogRecord } from '@opentelemetry/sdk-logs';
-import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace';
+import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 import { describe, expect, it } from 'vitest';
 import { correct, createShop, faulty } from './shop.js';
 
@@ -25,7 +25,7 @@ function records(messages: readonly string[], loggerOfPaid: string): Uint8Array 
 /** @param times the start and the end of each span, in microseconds */
 function spans(names: readonly string[], times: (seq: number) => readonly [number, number]): Uint8Array {
   const exporter = new InMemorySpanExporter();
-  const tracer = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).getTracer(
+  const tracer = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }).getTracer(
     'shop',
   );
   for (const [seq, name] of names.entries()) {

@@ -72,7 +72,8 @@ type Owner = 'user' | 'mock' | 'dependency' | undefined;
 export function ownerOf(site: NodeJS.CallSite | undefined): Owner {
   const file = pathOf(site?.getFileName() ?? '');
   if (!isAbsolute(file) || isOwn(file)) return undefined;
-  if (/node_modules.(?:@vitest.spy|tinyspy|jest-mock|sinon)\b/.test(file)) return 'mock';
+  if (/node_modules.(?:vitest.dist.chunks.spy|@vitest.spy|tinyspy|jest-mock|sinon)\b/.test(file))
+    return 'mock';
   return file.includes('node_modules') ? 'dependency' : 'user';
 }
 

@@ -9,7 +9,7 @@ export interface MatcherResult {
   readonly events?: () => readonly NativeEvent[];
 }
 
-/** What vitest gives a matcher as `this`. Earlier versions have no `assertion`. */
+/** What vitest gives a matcher as `this`. An asymmetric matcher has no `assertion`. */
 interface MatcherState {
   readonly assertion?: unknown;
 }

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+import { createRequire } from 'node:module';
 import { type DenyOption } from '@synod/checklist/internal';
 import type { Thresholds } from '@synod/model-testing/internal';
 import type { Specification } from '@synod/spec';
@@ -42,8 +43,7 @@ export interface ConformanceMatchers {
   toTranscribe(module: FileReference, options?: TranscriptionOptions): Promise<void>;
 }
 
-// vitest's `Matchers` has different type parameters in version 5, and an augmentation must match them, so Chai's
-// interface is extended instead.
+// An augmentation of vitest's `Matchers` would have to repeat its type parameters, so Chai's interface is extended instead.
 declare global {
   namespace Chai {
     interface Assertion extends ConformanceMatchers {}
@@ -53,12 +53,12 @@ declare module 'vitest' {
   interface AsymmetricMatchersContaining extends ConformanceMatchers {}
 }
 
-// The peer dependency admits every version, because npm would otherwise refuse to install Synod beside an older one.
-// vitest does not export its version to tests. Without this hook, a missing `await` could hide a failure.
-if (!('onTestFinished' in vitest)) {
+// pnpm and yarn only warn about a peer dependency outside its range. Under an old vitest, a missing `await` could hide a failure.
+const { version } = createRequire(import.meta.url)('vitest/package.json') as { readonly version: string };
+if (!(Number.parseInt(version, 10) >= 5)) {
   throw new InputError(
     'peer-version',
-    'synod/conformance/vitest needs vitest 1.6 or later; run "npm install --save-dev vitest@4"',
+    `synod/conformance/vitest needs vitest 5 or later, but found ${version}; run "npm install --save-dev vitest@5"`,
   );
 }
 

@@ -6,7 +6,6 @@ import type { FileReference } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
-import * as vitest from 'vitest';
 import type { MatcherResult } from './failure.js';
 
 /** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */
@@ -33,7 +32,7 @@ export function toTranscribe(
   options?: TranscriptionOptions,
 ): Promise<MatcherResult> {
   const result = runCheck(received, resolveFromTest(module, context.testPath), options);
-  waitFor(context.task ?? substituteTask(), rejectOnFailure(result, context.isNot === true));
+  waitFor(context.task, rejectOnFailure(result, context.isNot === true));
   return result;
 }
 
@@ -77,18 +76,6 @@ function resolveFromTest(module: FileReference, testPath: string | undefined): F
     return module;
   const resolved = resolve(dirname(testPath), module);
   return existsSync(resolved) ? resolved : module;
-}
-
-/** Older versions of vitest do not give a matcher its task, so a hook awaits the promises instead. */
-function substituteTask(): Task | undefined {
-  const task: Task = {};
-  try {
-    vitest.onTestFinished(async () => void (await Promise.all(task.promises ?? [])));
-    return task;
-  } catch {
-    // The matcher was called outside a test.
-    return undefined;
-  }
 }
 
 /** Makes the test wait for the assertion, so that a missing `await` cannot hide a failure. */

@@ -58,7 +58,7 @@ function findZ3(): string {
       // Try the next location.
     }
   }
-  throw new InputError('no-solver', `${problem}; run "npm install --save-dev z3-solver@5.2.0"`);
+  throw new InputError('no-solver', `${problem}; run "npm install --save-dev z3-solver@5.5.0"`);
 }
 
 /** Runs queries one at a time in a child process, which starts on demand and is replaced if it dies. */

@@ -89,3 +89,8 @@ test('members encode results and decode commands as release 1.0.0 does', () => {
   expect(encodeData(values)).toEqual(standard.encode(values));
   expect(decodeData(standard.encode(values))).toEqual([' '.repeat(299), new Date(0), '\uFFFD'.padEnd(51)]);
 });
+
+test('a stored command keeps the keys constructor and prototype, and a short text its unpaired surrogate', () => {
+  const stored = Uint8Array.fromHex('82ab636f6e7374727563746f7201a970726f746f74797065a3eda080');
+  expect(decodeData(stored)).toEqual({ constructor: 1, prototype: '\uD800' });
+});

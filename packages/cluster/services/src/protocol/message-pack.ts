@@ -1,6 +1,8 @@
 // MessagePack loses some values. Members of all releases must decode a command to the same value and encode a result to
 // the same bytes, so every correction is on the client's side: in the encoder of requests and the decoder of replies.
-// The library has no hook for strings, so two of its private methods are wrapped. Its version is pinned.
+// The library has no hook for strings, so two of its private methods are wrapped.
+// It is pinned to 3.1.3. Later versions reject the keys `constructor` and `prototype`, and replace an unpaired surrogate in
+// a short string, so they would replay a stored log differently.
 import { Decoder, decodeTimestampExtension, Encoder, EXT_TIMESTAMP, ExtensionCodec } from '@msgpack/msgpack';
 
 const byteOrderMark = '\uFEFF';
