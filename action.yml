@@ -33,7 +33,7 @@ inputs:
   args:
     description: More options, such as --timeout 600 --constant 'Node={a, b}'. Quotes group words, and nothing is expanded
   report:
-    description: The directory for report.xml (JUnit) and report.html (the HTML report). With both traces and models, models.xml and models.html are copies of them
+    description: The directory for report.xml (JUnit) and report.html (the HTML report)
     default: synod-report
   package:
     description: The source from which npm installs Synod. A git URL or a tarball
@@ -48,12 +48,24 @@ runs:
         PACKAGE: ${{ inputs.package }}
       # Install outside the checked-out repository, so that its dependencies are not modified.
       run: |
+        # If the runner's Node is too old, ours is on the PATH of this action's steps only.
+        if ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a * 100 + b >= 2601 ? 0 : 1)'; then
+          if ! [ -d "$RUNNER_TEMP/synod-node/bin" ]; then
+            npm install --prefix "$RUNNER_TEMP/synod-node" --no-save --ignore-scripts node@26.15.1
+            # This script fetches the binary for the platform. npm 12 runs it only on request.
+            (cd "$RUNNER_TEMP/synod-node/node_modules/node" && npm run preinstall && mv bin ../..)
+          fi
+          PATH=$(cd "$RUNNER_TEMP/synod-node/bin" && pwd):$PATH
+        fi
         source=${PACKAGE:-$GITHUB_ACTION_PATH}
         # Only a commit cannot change under its name, so any other package is installed every time.
         pinned='^$|#[0-9a-f]{40}$'
         if [[ $PACKAGE =~ $pinned ]] && [ "$(cat "$RUNNER_TEMP/synod/source" 2>/dev/null)" = "$source" ]; then exit; fi
         rm -rf "${RUNNER_TEMP:?}/synod"
-        npm install --prefix "$RUNNER_TEMP/synod" --no-save --install-links --allow-git=root "$source"
+        package=$source
+        # Packing a clone builds it.
+        if [ -d "$source" ]; then package=$RUNNER_TEMP/$(cd "$source" && npm pack --silent --pack-destination "$RUNNER_TEMP"); fi
+        npm install --prefix "$RUNNER_TEMP/synod" --no-save --allow-git=root "$package"
         printf %s "$source" > "$RUNNER_TEMP/synod/source"
 
     - name: Check the models and traces
@@ -73,17 +85,16 @@ runs:
         deny: ${{ inputs.deny }}
         args: ${{ inputs.args }}
         report: ${{ inputs.report }}
-        PACKAGE: ${{ inputs.package }}
       run: |
         set -f # Synod expands the patterns.
         fail() { echo "synod: $1"; exit 2; }
         # GitHub documents workflow commands only for standard output.
         exec 2>&1
         synod=$RUNNER_TEMP/synod/node_modules/.bin/synod
-        if [[ $PACKAGE && $("$synod" validate --help) != *--no-models* ]]; then exec bash "$GITHUB_ACTION_PATH/.github/action-before-1.6.sh"; fi
+        if [ -d "$RUNNER_TEMP/synod-node/bin" ]; then PATH=$(cd "$RUNNER_TEMP/synod-node/bin" && pwd):$PATH; fi
         # xargs reads quotes, but neither expands nor runs anything.
         words=$(xargs printf '=%s\n' <<< "$args") || fail "args has an unmatched quote"
-        common=() paths=() options=() status=0
+        common=() paths=() options=()
         if [[ $args = *[![:space:]]* ]]; then while IFS= read -r word; do common+=("${word#=}"); done <<< "$words"; fi
         common+=(${deny:+"--deny=$deny"} "--junit=$report/report.xml" "--html=$report/report.html")
         # A bare name could be taken for a bundled model.
@@ -98,6 +109,4 @@ runs:
           case ${!name} in true) options+=("--${name/_/-}") ;; false) ;; *) fail "${name/_/-} must be true or false, not ${!name}" ;; esac
         done
         [[ $paths ]] || exec "$synod" validate "${common[@]}" "${options[@]}" --no-models -- $traces
-        "$synod" validate "${common[@]}" "${options[@]}" "${paths[@]/#/--models=}" -- $traces || status=$?
-        for type in xml html; do cp -- "$report/report.$type" "$report/models.$type" || status=2; done
-        exit $status
+        exec "$synod" validate "${common[@]}" "${options[@]}" "${paths[@]/#/--models=}" -- $traces

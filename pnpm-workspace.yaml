@@ -3,6 +3,8 @@ packages:
   - packages/{checker,cluster,shared}/*
   - tools/*
   - tools/{selfcheck,dev}/*
+# An installation from git uses the pnpm that the user has. The bootstrap fetches the pinned one itself.
+pmOnFail: ignore
 # esbuild ships prebuilt binaries, so its install script is not needed.
 allowBuilds:
   esbuild: false

@@ -65,14 +65,12 @@ class SlowestFirst extends BaseSequencer {
 }
 
 /** With V8's defaults, tests spend a third of their CPU time optimising code that is about to finish. */
-const optimisationThreshold = process.versions.node.startsWith('20.')
-  ? '--interrupt-budget=1000000'
-  : '--invocation-count-for-turbofan=20000';
+const execArgv = ['--invocation-count-for-turbofan=20000', '--max-inlined-bytecode-size-cumulative=300'];
 
-const setupFiles = support('cpu-time.ts', 'seed.mjs', 'restore-process.ts', 'extra-certificates.ts');
+const setupFiles = support('cpu-time.ts', 'seed.mjs', 'restore-process.ts');
 const prerequisites = ['tlc', 'chromium', 'firefox', 'go', 'python', 'systemd', 'unshare', 'linux'];
 const common = {
-  execArgv: [optimisationThreshold, '--max-inlined-bytecode-size-cumulative=300'],
+  execArgv,
   // Starting a process takes longer than most files' tests.
   isolate: false,
   restoreMocks: true,

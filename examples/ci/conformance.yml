@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
 
       - name: Install synod
         run: npm install --prefix synod --no-save --allow-git=root "${SYNOD:?set SYNOD in this workflow to the source to install synod from}"

@@ -6,9 +6,9 @@ var version = process.versions.node.split('.').map(Number);
 // Both claim to be a recent Node, but under them a command prints nothing or hangs.
 var runtime = process.versions.bun ? 'Bun' : process.versions.deno ? 'Deno' : undefined;
 if (runtime) {
-  console.error('synod: ' + runtime + ' is not supported; run the command with Node 20.19 or newer');
+  console.error('synod: ' + runtime + ' is not supported; run the command with Node 26.1 or newer');
   process.exitCode = 2;
-} else if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
+} else if (version[0] > 26 || (version[0] === 26 && version[1] >= 1)) {
   var hasFinished = false;
   void require('./dist/bundle/main.cjs').then(function () {
     return (hasFinished = true);
@@ -20,6 +20,6 @@ if (runtime) {
     process.exitCode = 2;
   });
 } else {
-  console.error('synod: Node ' + process.versions.node + ' is too old; install Node 20.19 or newer');
+  console.error('synod: Node ' + process.versions.node + ' is too old; install Node 26.1 or newer');
   process.exitCode = 2;
 }

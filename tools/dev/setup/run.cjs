@@ -2,9 +2,9 @@
 'use strict';
 
 var version = process.versions.node.split('.').map(Number);
-if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
+if (version[0] > 26 || (version[0] === 26 && version[1] >= 1)) {
   void import('./run.mjs');
 } else {
-  console.error('synod: Node ' + process.versions.node + ' is too old; install Node 20.19 or newer');
+  console.error('synod: Node ' + process.versions.node + ' is too old; install Node 26.1 or newer');
   process.exitCode = 2;
 }

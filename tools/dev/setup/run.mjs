@@ -1,6 +1,6 @@
 // The tasks behind `./synod` and the root scripts that must work in a fresh clone with nothing but Node and npm.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { isatty } from 'node:tty';
@@ -24,12 +24,9 @@ const tasks = {
     await build('cli');
     return assemble(root);
   },
-  // npm runs `prepare` when it installs from a git URL. pnpm runs it after every installation, when nothing needs building yet.
-  prepare() {
-    if (!process.env.npm_config_user_agent?.startsWith('pnpm')) return tasks.assemble();
-    // pnpm leaves this link in a clone that once hoisted it; pnpm-workspace.yaml says why it must go.
-    return rmSync(join(root, 'node_modules/.bin/pnpm'), { force: true });
-  },
+  // To install from a git URL, npm runs a plain `npm install` in a clone, which ends with `postprepare`. `prepare` would do
+  // too, but npm warns about that in a tarball. pnpm runs it after every installation, when nothing needs building yet.
+  prepare: () => (process.env.npm_config_user_agent?.startsWith('pnpm') ? 0 : tasks.assemble()),
   async synod(args) {
     await build('cli');
     return runScript(cli, args, process.env.INIT_CWD, needsSolver(args) ? installSolver() : {});

@@ -92,20 +92,7 @@ const platformCommands = (seed) => [
     'SYNOD_INSTALL=all npx vitest run --mode all install.full install-methods.full nameable-types.full',
   ],
   ['Windows', 'node tools/dev/setup/wine.mjs'],
-  ...['20.19.0', '22', '24', '26'].map((node) => [
-    `package managers, node@${node}`,
-    `.ci/under-node ${node} .ci/check-package npm pnpm yarn git`,
-  ]),
-  // CI runs the quick tests on the Node on PATH, and the long ones on Node 22.
-  ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm run test:all'"],
-  ['Node 20.19, services', `.ci/under-node 20.19.0 ${synod} cluster --services --rounds 8 --seed ${seed}`],
-  ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && npm test'"],
-  ['Node 24', '.ci/under-node 24 npm run conform -- --fresh'],
-  // Without the packages that test JSON.parse with random field names, which Node 24 once parsed incorrectly.
-  [
-    'Node 24, tests',
-    `.ci/under-node 24 bash -c 'npm test -- packages/{consensus,voting,paxos,schedules} packages/checker/{spec,compiler,liveness,explorer} && npm test -- async-code.long.test.ts'`,
-  ],
+  ['package managers', '.ci/check-package npm pnpm yarn git'],
 ];
 
 const verdicts = new Map([

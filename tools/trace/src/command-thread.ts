@@ -41,8 +41,8 @@ function openInput(fd: number): Readable {
 }
 
 function isPipe(fd: number): boolean {
-  // Node 20 reuses the last non-bigint stat result while it resolves symlinks to modules, and stops if that result
-  // describes a pipe.
+  // Node before 26.9 may reuse the last non-bigint stat result while it resolves symlinks to modules, and stop if
+  // that result describes a pipe.
   const stats = fstatSync(fd, { bigint: true });
   return stats.isFIFO() || stats.isSocket();
 }

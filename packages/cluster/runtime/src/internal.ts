@@ -9,7 +9,6 @@ export { type OptionKinds, optionProblem } from '@synod/options/internal';
 export * from './config/check-options.js';
 export { tlsSchema } from './config/configuration.js';
 export { parseJson, readJsonText, rejectConfiguration } from './config/json-file.js';
-export { createDeferred } from './deferred.js';
 export { createHandshake, type Handshake, type HandshakeOptions } from './node/handshake.js';
 export { createShutdown, type Shutdown, type ShutdownOptions } from './node/shutdown.js';
 export { withDiskErrors } from './storage/disk.js';

@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
 import { type RecoveryPoint, reclaimSpace } from '@synod/log/internal';
-import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
 import { noQuorumError, quarantinedError, ServiceError } from './protocol/errors.js';
@@ -132,7 +131,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const options = withCurrentOptionNames(rawOptions);
   const trace = applicationTrace ?? createTraceRecords(options);
   const events = new EventEmitter<ServiceEvents>();
-  const started = createDeferred<void>();
+  const started = Promise.withResolvers<void>();
   const reporter = createEventReporter(options, events, started.promise);
   const setup = { options, reporter, trace, hasRecoveryPoint: !extend, onReadable: started.resolve };
   const machine = await createMachine(create, setup, ownFormat);

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
 import { forceNewCluster, inspectLogs } from '@synod/log';
-import { createDeferred } from '@synod/runtime/internal';
 import { type ReplicateOptions, replicate } from '@synod/services';
 import { freeAddress, temporaryDir } from '@synod/testing';
 import { describe, expect, test } from 'vitest';
@@ -636,7 +635,7 @@ test.each(['uses', 'awaits'])('a snapshot that %s what follows replicate raises 
   const log: ReplicateOptions['log'] = ({ event }) => void (event.startsWith('state-') && alarms.push(event));
   const options = { id: 'a1', members: { a1: await freeAddress() }, data: temporaryDir(), check: false, log };
   const start = async (variant: Variant = {}) => {
-    const setup = createDeferred<void>();
+    const setup = Promise.withResolvers<void>();
     const code: Code = () => {
       const machine = shop(variant)();
       return {

@@ -1,6 +1,5 @@
 import { text } from 'node:stream/consumers';
 import { memoryLogDisk, memoryNetwork } from '@synod/log';
-import { createDeferred } from '@synod/runtime/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ReplicateOptions, type StateMachine, store } from '../src/index.js';
 import { encodeData } from '../src/protocol/data.js';
@@ -74,7 +73,7 @@ test('the store client captures keys and values at the call, and reads or reject
 });
 
 test('a stale read fails while a snapshot is being restored', async () => {
-  const gate = createDeferred<void>();
+  const gate = Promise.withResolvers<void>();
   const { member, service } = await start(() => listApplication({ restore: () => gate.promise }));
   async function* chunks(): AsyncGenerator<Uint8Array> {
     for await (const chunk of snapshot) yield Buffer.from(chunk);

@@ -1,4 +1,4 @@
-// Runs a learner's TypeScript file. Node 20 cannot strip types, so Sucrase does, and keeps the line numbers.
+// Runs a learner's TypeScript file. A browser cannot strip types, so Sucrase does, and keeps the line numbers.
 import inspect from 'object-inspect';
 import { transform } from 'sucrase';
 import { type Files, type Grader, Rejection } from '../exercise.js';

@@ -70,7 +70,7 @@ function readSortedEntries(dir: string): readonly Dirent[] {
 
 export function tryStat(path: string): BigIntStats | undefined {
   try {
-    // After a stat of a pipe without `bigint`, Node 20 stops resolving the symlinks to modules.
+    // After a stat of a pipe without `bigint`, Node before 26.9 may stop resolving the symlinks to modules.
     return statSync(path, { bigint: true, throwIfNoEntry: false });
   } catch {
     // A symlink loop, for example. Reading the file reports the error.

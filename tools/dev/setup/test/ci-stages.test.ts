@@ -46,7 +46,7 @@ it('every function of the gate belongs to a stage', () => {
   const gate = read('.ci/run').match(/(?<=^gate_)\w+(?=\(\))/gm);
   expect(stages.map((stage) => stage.split(':')[0])).toEqual(expect.arrayContaining(gate));
   expect(gate).toEqual(
-    expect.arrayContaining(['lint', 'tests', 'long', 'exports', 'conform', 'proofs', 'cluster', 'node20']),
+    expect.arrayContaining(['lint', 'tests', 'long', 'exports', 'conform', 'proofs', 'cluster', 'package']),
   );
 });
 

@@ -19,37 +19,35 @@ const allowBuilds = String(/^allowBuilds:\n.*\n/m.exec(guide)).replace(/git\+htt
 
 const methods: [string, (tarball: string) => string[], Record<string, string>][] = [
   ['pnpm-tarball', (tarball) => npmExec(packageManager, 'add', tarball), {}],
-  ['npm-git', () => ['install', '--no-audit', '--no-fund', url], {}],
+  [
+    'npm-git',
+    () => ['exec', '--yes', '--package=npm@12', '--', 'npm', 'install', url],
+    { '.npmrc': 'allow-git=root' },
+  ],
+  ['pnpm-git', () => npmExec(packageManager, 'add', url), { 'pnpm-workspace.yaml': allowBuilds }],
 ];
-// `pnpm trials` sets this. Each installation from git builds the whole package, so CI makes only one.
+// `pnpm trials` sets this.
 if (process.env['SYNOD_INSTALL'] === 'all')
-  methods.push(
-    ['pnpm-git', () => npmExec(packageManager, 'add', url), { 'pnpm-workspace.yaml': allowBuilds }],
-    ['yarn-tarball', (tarball) => npmExec('yarn', 'add', tarball), {}],
-  );
+  methods.push(['yarn-tarball', (tarball) => npmExec('yarn', 'add', tarball), {}]);
 
-it.each(methods)(
-  '%s: the models conform, and no released export, command or option is missing',
-  slow,
-  async (name, args, files) => {
-    const project = await projectWith(join(dir, name), 'npm', args(await packRootPackage(dir)), files);
-    const synod = join(project, 'node_modules/.bin/synod');
-    const { status, output } = await runWithEmptyHome(
-      synod,
-      ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
-      project,
-    );
-    expect(countConforming(output), output).toBe(2);
-    expect(status).toBe(0);
-    expect(readFileSync(join(project, 'node_modules/synod/dist/api-docs/explorer.md'), 'utf8')).toContain(
-      'function checkModel(',
-    );
-    const size = await run('du', ['-sm', join(project, 'node_modules')]);
-    // Z3 or the development tools would exceed this.
-    expect(Number.parseInt(size.output, 10)).toBeLessThan(80);
-    expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
-  },
-);
+it.each(methods)('%s: the models conform', slow, async (name, args, files) => {
+  const project = await projectWith(join(dir, name), 'npm', args(await packRootPackage(dir)), files);
+  const synod = join(project, 'node_modules/.bin/synod');
+  const { status, output } = await runWithEmptyHome(
+    synod,
+    ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
+    project,
+  );
+  expect(countConforming(output), output).toBe(2);
+  expect(status).toBe(0);
+  expect(readFileSync(join(project, 'node_modules/synod/dist/api-docs/explorer.md'), 'utf8')).toContain(
+    'function checkModel(',
+  );
+  const size = await run('du', ['-sm', join(project, 'node_modules')]);
+  // Z3 or the development tools would exceed this.
+  expect(Number.parseInt(size.output, 10)).toBeLessThan(80);
+  expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
+});
 
 it('linked workspace packages compile and run, without a registry', slow, async () => {
   const links = (guide.match(/link:\.\.\/synod\S+/g) ?? []).map((link) => link.replace('../synod', root));
@@ -60,7 +58,7 @@ it('linked workspace packages compile and run, without a registry', slow, async 
     console.log(single(Phase1a(single(Init(k)), 0)).msgs.size);`;
   const add = npmExec(packageManager, 'add', '--offline', ...links);
   const project = await projectWith(join(dir, 'linked'), 'npm', add, { 'main.ts': main });
-  const options = ['--strict', '--module', 'nodenext', '--target', 'es2023'];
+  const options = ['--strict', '--module', 'nodenext', '--target', 'es2025'];
   expect(await run(bin('tsc'), [...options, 'main.ts'], project)).toEqual({ status: 0, output: '' });
   expect(await run(process.execPath, ['main.js'], project)).toEqual({ status: 0, output: '1\n' });
 });

@@ -28,14 +28,9 @@ const { version, exports } = JSON.parse(readFileSync(join(root, 'package.json'),
   exports: Record<string, unknown>;
 };
 let tarball = '';
-/** Node 24, because vitest 5 and fast-check 5 need 22 or newer. */
-let newerNode = '';
 
 beforeAll(async () => {
   tarball = await packRootPackage(dir);
-  const { status, output } = await run('npm', npmExec('node@24', '-p', 'process.execPath'));
-  if (status !== 0) throw new Error(output);
-  newerNode = output.trim();
 }, slow.timeout);
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
@@ -57,7 +52,6 @@ describe('from the tarball, with npm,', () => {
     runWithEmptyHome(join(project, 'node_modules/.bin/synod'), args, project);
 
   beforeAll(async () => {
-    // installed.full.test.ts covers version 4 of both peer dependencies.
     const peers = ['vitest@5', 'fast-check@5'];
     project = await projectWith(join(dir, 'npm'), 'npm', [
       'install',
@@ -215,7 +209,7 @@ describe('from the tarball, with npm,', () => {
         '--moduleResolution',
         moduleResolution,
         '--target',
-        'es2023',
+        'es2025',
         '--strict',
       ];
       const files = ['every.ts', 'main.ts', 'conforms.test.ts'];
@@ -254,44 +248,8 @@ describe('from the tarball, with npm,', () => {
     );
     expect(imported).toEqual({ status: 0, output: '' });
     const vitest = [join(project, 'node_modules/vitest/vitest.mjs'), 'run', 'conforms.test.ts'];
-    const tested = await runWithEmptyHome(newerNode, vitest, project);
+    const tested = await runWithEmptyHome(process.execPath, vitest, project);
     expect(tested.output).toMatch(/Tests\s+2 passed/);
-  });
-});
-
-describe('from the tarball, beside older versions of the optional peer dependencies,', () => {
-  let project = '';
-  const node = (...args: string[]): Promise<RunResult> => runWithEmptyHome(process.execPath, args, project);
-
-  beforeAll(async () => {
-    const peers = ['vitest@3', 'fast-check@3', 'z3-solver@4'];
-    project = await projectWith(join(dir, 'older'), 'npm', [
-      'install',
-      '--no-audit',
-      '--no-fund',
-      ...peers,
-      tarball,
-    ]);
-  }, slow.timeout);
-
-  it('synod prove names the version of Z3 that it needs', slow, async () => {
-    const { status, output } = await node(
-      'node_modules/.bin/synod',
-      'prove',
-      'node_modules/synod/specs/Consensus.tla',
-    );
-    expect(output).toMatch(/^synod: the prover needs z3-solver 5 or later, but found 4\.[^\n]*\n$/);
-    expect(status).toBe(2);
-  });
-
-  it('the entry point for fast-check names the version that it needs', slow, async () => {
-    const { status, output } = await node(
-      '--input-type=module',
-      '-e',
-      "import 'synod/conformance/fast-check'",
-    );
-    expect(output).toMatch(/^InputError: .* needs fast-check 4 or later, but found 3\./m);
-    expect(status).toBe(1);
   });
 
   it('the matchers work, and one that is not awaited still fails its test', slow, async () => {
@@ -310,15 +268,55 @@ describe('from the tarball, beside older versions of the optional peer dependenc
       });
       it('forgotten', () => void expect(stuck).toTranscribe('Lock.tla'));`;
     writeFileSync(join(project, 'lock.test.ts'), tests);
-    const { output } = await node(
-      'node_modules/vitest/vitest.mjs',
-      'run',
-      '--testTimeout=0',
-      '--hookTimeout=0',
+    const { output } = await runWithEmptyHome(
+      process.execPath,
+      ['node_modules/vitest/vitest.mjs', 'run', '--testTimeout=0', 'lock.test.ts'],
+      project,
     );
     expect(output).toMatch(/FAIL +lock.test.ts > forgotten\n.*differs from Lock.tla/);
     expect(output).toMatch(/Tests +1 failed \| 1 passed/);
   });
+});
+
+describe('from the tarball, beside older versions of the optional peer dependencies,', () => {
+  let project = '';
+  const node = (...args: string[]): Promise<RunResult> => runWithEmptyHome(process.execPath, args, project);
+
+  beforeAll(async () => {
+    const peers = ['vitest@4', 'fast-check@4', 'z3-solver@4'];
+    project = await projectWith(join(dir, 'older'), 'npm', [
+      'install',
+      '--no-audit',
+      '--no-fund',
+      '--legacy-peer-deps',
+      ...peers,
+      tarball,
+    ]);
+  }, slow.timeout);
+
+  it('synod prove names the version of Z3 that it needs', slow, async () => {
+    const { status, output } = await node(
+      'node_modules/.bin/synod',
+      'prove',
+      'node_modules/synod/specs/Consensus.tla',
+    );
+    expect(output).toMatch(/^synod: the prover needs z3-solver 5 or later, but found 4\.[^\n]*\n$/);
+    expect(status).toBe(2);
+  });
+
+  it.each(['fast-check', 'vitest'])(
+    'the entry point for %s names the version that it needs',
+    slow,
+    async (peer) => {
+      const { status, output } = await node(
+        '--input-type=module',
+        '-e',
+        `import 'synod/conformance/${peer}'`,
+      );
+      expect(output).toContain(`needs ${peer} 5 or later, but found 4.`);
+      expect(status).toBe(1);
+    },
+  );
 });
 
 it('npm pack omits old tarballs and Python caches', slow, async () => {

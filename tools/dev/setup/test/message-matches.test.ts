@@ -17,7 +17,7 @@ const textMatch = new RegExp(
 /** The number of lines that may match a message in each file, and why. */
 const allowed: Readonly<Record<string, readonly [lines: number, reason: string]>> = {
   'packages/checker/compiler/src/parse/pluscal-splice.ts': [1, "the PlusCal translator's output"],
-  'packages/checker/conformance/src/fast-check/versions.ts': [1, "fast-check's timeout"],
+  'packages/checker/conformance/src/fast-check/run-details.ts': [1, "fast-check's timeout"],
   'packages/checker/tla/src/error.ts': [2, "the JavaScript engine's limits"],
   'packages/checker/trace-validation/src/report/losses.ts': [1, 'only shortens the wording'],
   'packages/checker/trace-validation/src/mapping/journald.ts': [1, "journald's notices"],

@@ -11,7 +11,7 @@ const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as
   exports: unknown;
   dependencies: unknown;
   devDependencies?: unknown;
-  peerDependencies: unknown;
+  scripts: object;
   engines: { node: string };
 };
 
@@ -36,8 +36,9 @@ describe('the root package', () => {
     expect([...packages.keys()].filter((name) => !built.has(name))).toEqual([]);
   });
 
-  it('admits every version of its peer dependencies, so that npm installs it beside any of them', () => {
-    expect(manifest.peerDependencies).toEqual({ 'fast-check': '*', vitest: '*', 'z3-solver': '*' });
+  it('has no script that npm would run, or warn about, when it installs the tarball', () => {
+    const installScripts = ['preinstall', 'install', 'postinstall', 'prepare'];
+    expect(installScripts.filter((name) => name in manifest.scripts)).toEqual([]);
   });
 
   it('has no devDependencies, which npm would install for users of a git URL', () => {
@@ -53,20 +54,23 @@ describe.each(['tools/trace/synod.cjs', 'tools/dev/setup/run.cjs'])('%s', (file)
     expect(() => parse(text, { ecmaVersion: 2020, sourceType: 'script', allowHashBang: true })).not.toThrow();
   });
 
-  it.each(['12.22.12', '20.18.3'])('reports in one line that Node %s is too old', (node) => {
-    const errors: string[] = [];
-    const process: { versions: object; exitCode?: number } = { versions: { node } };
-    runInNewContext(text, { process, console: { error: (line: string) => errors.push(line) } });
-    expect(errors).toEqual([`synod: Node ${node} is too old; install Node ${needed} or newer`]);
-    expect(process.exitCode).toBe(2);
-  });
+  it.each(['12.22.12', '24.16.0', '25.9.0', '26.0.0'])(
+    'reports in one line that Node %s is too old',
+    (node) => {
+      const errors: string[] = [];
+      const process: { versions: object; exitCode?: number } = { versions: { node } };
+      runInNewContext(text, { process, console: { error: (line: string) => errors.push(line) } });
+      expect(errors).toEqual([`synod: Node ${node} is too old; install Node ${needed} or newer`]);
+      expect(process.exitCode).toBe(2);
+    },
+  );
 });
 
 describe('the launcher', () => {
   const launch = (versions: object) => {
     const printed: string[] = [];
     const loaded: string[] = [];
-    const process = { versions: { node: '24.3.0', ...versions }, exitCode: 0, once: () => undefined };
+    const process = { versions: { node: '26.1.0', ...versions }, exitCode: 0, once: () => undefined };
     runInNewContext(readFileSync(join(root, 'tools/trace/synod.cjs'), 'utf8'), {
       process,
       console: { error: (line: string) => printed.push(line) },
@@ -79,7 +83,7 @@ describe('the launcher', () => {
     ['Bun', { bun: '1.3.0' }],
     ['Deno', { deno: '2.5.0' }],
   ])('refuses %s in one line', (name, versions) => {
-    const printed = [`synod: ${name} is not supported; run the command with Node 20.19 or newer`];
+    const printed = [`synod: ${name} is not supported; run the command with Node 26.1 or newer`];
     expect(launch(versions)).toEqual({ printed, loaded: [], exitCode: 2 });
   });
 
@@ -88,10 +92,10 @@ describe('the launcher', () => {
   });
 });
 
-it("CI runs the store's tests and fault injection on the Node of the container image", () => {
-  const [, major] = /^FROM node:(\d+)/m.exec(readFileSync(join(root, 'deploy/Containerfile'), 'utf8')) ?? [];
-  expect(Number(major)).toBeGreaterThanOrEqual(22);
-  const ci = readFileSync(join(root, '.ci/run'), 'utf8');
-  for (const stage of ['gate_long', 'stage_long', 'gate_cluster', 'stage_cluster'])
-    expect(ci).toMatch(new RegExp(`^${stage}\\(\\) {[^}]*use_node${major}$`, 'm'));
-});
+it.each(['deploy/Containerfile', '.github/workflows/ci.yml', 'examples/ci/conformance.yml', 'action.yml'])(
+  '%s asks for the Node that the package needs',
+  (file) => {
+    const majors = readFileSync(join(root, file), 'utf8').match(/(?<=FROM node:|node-version: | node@)\d+/g);
+    expect(new Set(majors)).toEqual(new Set(manifest.engines.node.match(/\d+/)));
+  },
+);

@@ -1,20 +1,12 @@
 import { setV8Flags } from '../loader/load.js';
 
 /**
- * Sets V8's optimisation threshold to about seven times its default in Node 20 and 22. The threshold counts executed bytecode in Node 20,
- * and invocations in later versions.
- */
-const threshold = process.versions.node.startsWith('20.')
-  ? { 'interrupt-budget': 500_000 }
-  : { 'invocation-count-for-turbofan': 20_000 };
-
-/**
  * Raises V8's optimisation threshold and reduces inlining. Commands such as `check` and `validate` run many functions,
  * each only briefly. With V8's defaults, they spend half of their CPU time optimising code that is about to finish.
  * The flags affect the whole process, so call this before starting workers.
  */
 export function raiseOptimisationThreshold(): void {
-  setV8Flags({ ...threshold, 'max-inlined-bytecode-size-cumulative': 300 });
+  setV8Flags({ 'invocation-count-for-turbofan': 20_000, 'max-inlined-bytecode-size-cumulative': 300 });
 }
 
 /**

@@ -3,18 +3,14 @@ import { setFlagsFromString } from 'node:v8';
 
 /** If one of these is wrong for a version of Node, the code cache is not used once that flag has been set. */
 const defaults = {
-  'interrupt-budget': 67_584,
-  'invocation-count-for-turbofan': 3000,
+  // Maglev implies a higher count than `node --v8-options` prints.
+  'invocation-count-for-turbofan': 16_000,
   'max-inlined-bytecode-size-cumulative': 920,
   'turbo-inline-array-builtins': true,
   'heap-growing-percent': 0,
   'allocation-site-pretenuring': true,
 };
 type Flags = Partial<typeof defaults>;
-
-// Node 24 enables Maglev, which implies a higher count than `node --v8-options` prints.
-const nodeMajor = Number.parseInt(process.versions.node, 10);
-if (nodeMajor >= 24) defaults['invocation-count-for-turbofan'] = nodeMajor === 24 ? 10_000 : 16_000;
 
 /** The flags that this thread has set. */
 const changed: Flags = {};

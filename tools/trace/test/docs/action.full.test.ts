@@ -1,7 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+// @module-tag linux
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { writeFiles } from '@synod/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { main } from '../synod.js';
 import { type Outcome, runAction } from './workflow.js';
@@ -66,26 +69,11 @@ describe('the traces and models inputs', () => {
 
   it('passes models and traces to one command, and none that could be taken for a bundled model', () => {
     const inputs = { models: 'm/Flag.tla\n MCVoting', traces: 't/*.json', together: 'true' };
-    const { output } = run(
-      files,
-      inputs,
-      `echo "$@"; mkdir synod-report; touch synod-report/report.xml synod-report/report.html`,
-    );
+    const { output } = run(files, inputs, 'echo "$@"');
     expect(output).toMatch(
       /^validate .* --together .* --models=m\/Flag.tla --models=.\/MCVoting -- t\/\*.json\n$/,
     );
   });
-
-  it.each([
-    [{}, /^check .* -- .\/m .\/t\n/],
-    [{ strict: 'false' }, /^check .*models.html -- .\/m\nvalidate .*--library=m --invariants -- .\/t\n$/],
-  ])(
-    'lets the traces of an older package find their module among the models, with %j',
-    (inputs, commands) => {
-      const { output } = run(files, { models: 'm', traces: 't', package: 'old.tgz', ...inputs }, 'echo "$@"');
-      expect(output).toMatch(commands);
-    },
-  );
 
   it('uses no other action, which a repository may have to pin', () => {
     expect(run(files, { models: 'm' }, 'true').skipped).toEqual([]);
@@ -210,10 +198,9 @@ it('builds once per job', () => {
   const dir = mkdtempSync(join(tmpdir(), 'synod-action-'));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const npm =
-    '#!/bin/sh\necho >> installs; bin=$3/node_modules/.bin; mkdir -p $bin; echo : > $bin/synod; chmod +x $bin/synod';
+    '#!/bin/sh\n[ $1 = pack ] && exit; echo >> installs; bin=$3/node_modules/.bin; mkdir -p $bin; echo : > $bin/synod; chmod +x $bin/synod';
   writeFileSync(join(dir, 'npm'), npm, { mode: 0o755 });
   mkdirSync(join(dir, 'action'));
-  symlinkSync(join(root, '.github'), join(dir, 'action/.github'));
   const use = (job: string, source: string, inputs: Texts = {}): number => {
     writeFileSync(join(dir, 'action/source'), source);
     const env = {
@@ -228,4 +215,27 @@ it('builds once per job', () => {
   };
   expect([use('a', 'old'), use('a', 'old'), use('b', 'old'), use('c', 'new')]).toEqual([1, 1, 2, 3]);
   expect([use('c', 'new', { package: 'x.tgz' }), use('c', 'new', { package: 'x.tgz' })]).toEqual([4, 5]);
+});
+
+it("brings its own Node if the runner's is too old, and leaves the runner's to later steps", () => {
+  const dir = writeFiles({
+    'action/package.json': '{"name":"synod","version":"1.0.0","bin":"a.js"}',
+    'action/a.js': '#!/usr/bin/env node\nconsole.log(process.version);',
+  });
+  const runner = join(dir, 'runner');
+  execFileSync('npm', ['install', '--prefix', runner, '--ignore-scripts', `node-linux-${process.arch}@24`]);
+  const later = { GITHUB_PATH: join(dir, 'path'), GITHUB_ENV: join(dir, 'env') };
+  const job = { ...later, RUNNER_TEMP: join(dir, 'temp'), GITHUB_ACTION_PATH: join(dir, 'action') };
+  mkdirSync(job.RUNNER_TEMP);
+  const use = (PATH: string) =>
+    runAction(join(root, 'action.yml'), { dir, env: { ...job, PATH }, inputs: { models: 'm' } });
+  const { PATH = '' } = process.env;
+  expect(use(PATH)).toMatchObject({ status: 0, output: `${process.version}\n` });
+  expect(existsSync(join(job.RUNNER_TEMP, 'synod-node'))).toBe(false);
+  for (const _ of ['installs', 'reuses'])
+    expect(use(`${runner}/node_modules/.bin:${PATH}`)).toMatchObject({
+      status: 0,
+      output: expect.stringMatching(/^v26\./),
+    });
+  expect(Object.values(later).filter(existsSync)).toEqual([]);
 });

@@ -19,8 +19,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
 const hasPython =
-  spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 9))']).status === 0;
-const skipNote = hasPython ? '' : ' (skipped: needs Python 3.9 or later)';
+  spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 15))']).status === 0;
+const skipNote = hasPython ? '' : ' (skipped: needs Python 3.15)';
 
 /** Each bug, its scenario, the rule and the node that the kit blames, and whether the run loses safety. */
 const bugs = [

@@ -104,7 +104,7 @@ function mayBeDeclared(text: string, code: string): boolean {
     ([, names = '']) => names.split(/\s*,\s*/),
   );
   if (imported.some((name) => !standardModules.has(name))) return true;
-  const symbol = text.replaceAll(/./g, String.raw`\$&`);
+  const symbol = RegExp.escape(text);
   const declaration = /^\w/.test(text)
     ? String.raw`\b${text}\s*(?:(?:\([\w\s,()]*\)|\[[^\]\n]*\])\s*)?(?:==|≜)|\b${text}\s*(?:[,):∈↦]|\|->|\\in\b|>>|\(_)|(?:,|MODULE|NEW|VARIABLES?|CONSTANTS?)\s*${text}\b`
     : String.raw`(?:^|LET|LOCAL)[ \t]*\w+ *${symbol} *\w+\s*(?:==|≜)|\b_ *${symbol} *_`;

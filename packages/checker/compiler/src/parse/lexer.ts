@@ -86,7 +86,7 @@ const typesByFirstCharacter: ReadonlyMap<string | undefined, string> = new Map(
 const anySymbol = [...types.keys()]
   .filter((type) => /^\W/.test(type))
   .toSorted((a, b) => b.length - a.length)
-  .map((symbol) => symbol.replaceAll(/[^\w\s]/g, '\\$&'))
+  .map((symbol) => RegExp.escape(symbol))
   .join('|');
 
 /** Matches whitespace, the start of a comment, or a token. `WF_vars` and `SF_vars` are two tokens each. */

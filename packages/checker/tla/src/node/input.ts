@@ -195,7 +195,7 @@ export async function readInputText(path: string): Promise<string> {
 
 function tryStat(path: string): BigIntStats | undefined {
   try {
-    // After a stat of a pipe without `bigint`, Node 20 stops resolving the symlinks to modules.
+    // After a stat of a pipe without `bigint`, Node before 26.9 may stop resolving the symlinks to modules.
     return statSync(path, { bigint: true });
   } catch {
     // The error is reported when the file is read.

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, HandshakeRecord, NodeId } from '@synod/roles';
 import { type Address, RuntimeError, type Transport } from '@synod/runtime';
-import { createDeferred } from '@synod/runtime/internal';
 import { parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import {
@@ -70,7 +69,7 @@ async function startInstance(
   state: ReconfigurationState,
   { number, ...setup }: InstanceSetup,
 ): Promise<MemberInstance> {
-  const nextInstance = createDeferred<MemberInstance | undefined>();
+  const nextInstance = Promise.withResolvers<MemberInstance | undefined>();
   const running = await runConfiguration({
     ...state,
     ...setup,

@@ -1,5 +1,3 @@
-import { createDeferred } from '../deferred.js';
-
 /** Shuts a node down, exactly once. */
 export interface Shutdown {
   /** Whether the shutdown has started. The node then accepts no new work. */
@@ -21,7 +19,7 @@ export interface ShutdownOptions {
 
 export function createShutdown({ idle, close }: ShutdownOptions): Shutdown {
   let hasStarted = false;
-  const { promise: stopped, resolve: settle } = createDeferred<void>();
+  const { promise: stopped, resolve: settle } = Promise.withResolvers<void>();
   // Not every caller awaits the shutdown, and an unhandled rejection would terminate the process.
   stopped.catch(() => {});
   return {

@@ -1,5 +1,4 @@
 import type { ClientResponse } from '../client/client.js';
-import { createDeferred } from '../deferred.js';
 
 /** The clients that are waiting for the result of one Paxos instance. */
 export interface WaitingClients {
@@ -31,7 +30,7 @@ export function createWaitingClients(onCountChange: (delta: 1 | -1) => void): Wa
   };
   return {
     wait(acceptsNone, signal) {
-      const { promise, resolve } = createDeferred<ClientResponse>();
+      const { promise, resolve } = Promise.withResolvers<ClientResponse>();
       const cancel = (): void => client.respond({ type: 'unknown' });
       const client: Waiter = {
         acceptsNone,

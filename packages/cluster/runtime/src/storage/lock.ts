@@ -227,7 +227,7 @@ function isListening(path: string): Promise<boolean> {
   });
 }
 
-// Uses unlink() because on Node 20, calling rm() made a test process reload packages through their symbolic links.
+// rm() would stat the socket, after which Node before 26.9 may stop resolving the symlinks to modules.
 async function remove(file: string): Promise<void> {
   try {
     await unlink(file);

@@ -1,6 +1,5 @@
 import { type JoinGuard, joinGuard } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
-import { createDeferred } from '@synod/runtime/internal';
 import { decodeCheckEntry, reachesApplication } from '../protocol/entry.js';
 import { firstVersion } from '../state/application.js';
 import type { SessionStateMachine } from '../state/machine.js';
@@ -119,7 +118,7 @@ export class VersionSupport {
 
   /** The pause ends by itself, because the proposer may crash. */
   #startPause(ms: number): void {
-    const { promise: ended, resolve } = createDeferred<void>();
+    const { promise: ended, resolve } = Promise.withResolvers<void>();
     const end = (): void => {
       clearTimeout(timer);
       this.#pause = undefined;

@@ -90,9 +90,9 @@ it('does not execute a write that GOAWAY reports as unprocessed after a flood of
   socket.on('data', (bytes: Buffer) => (isRefused ||= bytes.includes(goaway)));
   socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
   await once(socket, 'data');
-  // Node 20 allows a burst of 1,000 resets and later versions 10,000. The put must arrive in the same socket read
+  // The server allows a burst of 10,000 resets. The put must arrive in the same socket read
   // as the resets that exceed this limit.
-  const count = process.versions.node.startsWith('20.') ? 2000 : 14_000;
+  const count = 14_000;
   const resets = Buffer.alloc(13 * count, http2Frame(3, 0, 1, Buffer.of(0, 0, 0, 8)));
   const put = http2Frame(0, 1, 3, frameMessage('PutRequest', { key }));
   socket.write(Buffer.concat([resets, grpcHeadersFrame(3, '/etcdserverpb.KV/Put'), put]));

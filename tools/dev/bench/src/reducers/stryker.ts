@@ -7,8 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Program } from './lockstep.js';
 import type { Outcome } from './outcomes.js';
 
-/** Stryker 10 needs Node 22. */
-export const strykerPackages: readonly string[] = ['@stryker-mutator/core@9.6.1', 'esbuild@0.28.2'];
+export const strykerPackages: readonly string[] = ['@stryker-mutator/core@10.3.0', 'esbuild@0.28.2'];
 
 export const timeoutMs = 40_000;
 

@@ -17,7 +17,6 @@ function sessionOptions({ maxCallsPerConnection }: PortLimits): object {
     maxHeaderListPairs: 128,
     // In MB: the state of all streams, the unread responses, and `maxAbandonedBytes`.
     maxSessionMemory: 192,
-    // Node 20 ignores both reset options and uses nghttp2's defaults: a burst of 1,000 resets, then 33 per second.
     streamResetBurst: 10_000,
     streamResetRate: 1000,
   };
