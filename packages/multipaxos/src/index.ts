@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export * from './deprecated.js';
 export { Log, LogByOne } from './Log/index.js';
 export { MultiPaxos } from './MultiPaxos/index.js';
 export { MultiPaxosLeader } from './MultiPaxosLeader/index.js';

@@ -46,6 +46,6 @@ export async function openValidator(
     return withoutSpecification();
   }
   const spec = name === undefined ? module : new URL(`../library/${name}.tla`, import.meta.url);
-  const model: Model = await openInTime(spec, { ...settings, name, limit: undefined }, () => {});
+  const model: Model = await openInTime(spec, { ...settings, name, maxStates: undefined }, () => {});
   return new ModelValidator(model, options.idle !== false);
 }

@@ -18,8 +18,6 @@ export interface ValidateTracesOptions extends DenyOption, ModelOptions {
   readonly spec?: FileReference | undefined;
   /** The module's cfg file. Default: the file of the same name beside it. */
   readonly cfg?: FileReference | undefined;
-  /** An alias of `libraries`. */
-  readonly library?: readonly string[] | undefined;
   /** A state graph that TLC exported. */
   readonly graph?: FileReference | undefined;
   /** TLC's console output from the run that exported `graph`. */
@@ -104,23 +102,21 @@ const fileOptions = ['spec', 'cfg', 'graph', 'tlcOutput', 'project', 'map'] as c
 
 type FileOption = (typeof fileOptions)[number];
 
-/** Checked options: each file is a path, and an omitted option or an alias is absent. */
+/** Checked options: each file is a path, an omitted option is absent, and `maxStates` has become `maxFrontier`. */
 export type Settings = {
-  readonly [Name in Exclude<
-    keyof ValidateTracesOptions,
-    'libraries' | 'maxStates' | 'limit'
-  >]?: Name extends FileOption ? string : NonNullable<ValidateTracesOptions[Name]>;
-};
+  readonly [Name in Exclude<keyof ValidateTracesOptions, 'libraries' | 'maxStates'>]?: Name extends FileOption
+    ? string
+    : NonNullable<ValidateTracesOptions[Name]>;
+} & { readonly libraries?: readonly string[] };
 
 /** @throws InputError `unknown-option`, `options` */
 export function settingsOf(options: ValidateTracesOptions): Settings {
   checkOptions(options, optionKinds, 'validateTraces');
   // JavaScript callers may pass null for an omitted option, or for no options.
   const all = { ...options };
-  const { library, limit } = modelSettings(all);
-  const aliases = { libraries: undefined, maxStates: undefined, limit: undefined };
+  const { libraries, maxStates } = modelSettings(all);
   const constant = all.constant?.length ? all.constant : undefined;
-  const resolved = { ...aliases, constant, library, maxFrontier: all.maxFrontier ?? limit };
+  const resolved = { constant, libraries, maxStates: undefined, maxFrontier: all.maxFrontier ?? maxStates };
   const given = Object.entries<unknown>({ ...all, ...resolved }).filter(
     ([, value]) => value !== undefined && value !== null,
   );

@@ -8,13 +8,12 @@ import { dirname, join } from 'node:path';
  * @typedef {object} Declaration
  * @property {string} name the name with which it is declared, which may differ from the exported one
  * @property {string} text its source, with comments and overloads
- * @property {boolean} isDeprecated
  */
 
 /** A top-level statement and its comment. tsc indents every later line, except in a list of exports. */
 const statementPattern =
   /^(\/\*\*(?:(?!\*\/)[^])*\*\/\n)?((?:export|import) (?:type )?\{[^]*?\}(?: from '[^']+')?;$|[a-z].*(?:\n[ })\]>].*)*)/gm;
-const specifierPattern = /(\/\*\*[^]*?\*\/\s*)?(?:type )?([\w$]+)(?: as ([\w$]+))?/g;
+const specifierPattern = /(?:\/\*\*[^]*?\*\/\s*)?(?:type )?([\w$]+)(?: as ([\w$]+))?/g;
 const declaredName =
   /^(?:export )?(?:declare )?(?:abstract )?(?:function|const|class|interface|type) ([\w$]+)/;
 
@@ -30,7 +29,6 @@ export function writeApiPages(dir, entries) {
     const page = `${name.split('/').slice(1).join('-') || name}.md`;
     const summary = packageSummary(file);
     const sections = [...exportsOf(file)]
-      .filter(([, { isDeprecated }]) => !isDeprecated)
       .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
       .map(([exported, declaration]) => section(exported, declaration));
     writeFileSync(join(dir, page), [`# ${name}\n`, `${summary}\n`, ...sections].join('\n'));
@@ -38,7 +36,7 @@ export function writeApiPages(dir, entries) {
   });
   const index = [
     '# API reference\n',
-    'The exports of the recommended entry points, except the deprecated ones. [Library API](../../docs/reference/api.md) lists all entry points.\n',
+    'The exports of the recommended entry points. [Library API](../../docs/reference/api.md) lists all entry points.\n',
     '| Import | Contents |',
     '|---|---|',
     ...rows,
@@ -78,9 +76,9 @@ function exportsOf(file, wanted) {
       for (const [key, value] of exportsOf(sourceOf(file, code), wanted))
         if (!found.has(key)) found.set(key, value);
     } else if (/^export (?:type )?\{/.test(code)) {
-      for (const { comment, from, to } of specifiersOf(code).filter((one) => isWanted(one.to))) {
+      for (const { from, to } of specifiersOf(code).filter((one) => isWanted(one.to))) {
         const declaration = sourceOf(file, code) ? imported(file, code, from) : declarationOf(file, from);
-        found.set(to, { ...declaration, isDeprecated: declaration.isDeprecated || deprecates(comment) });
+        found.set(to, declaration);
       }
     } else if (wanted === undefined) throw new Error(`${file}: unsupported form of export: ${code}`);
   }
@@ -93,7 +91,7 @@ function declarationOf(file, name) {
   const own = statements.filter(({ code }) => declaredName.exec(code)?.[1] === name);
   if (own.length > 0) {
     const texts = own.map(({ comment, code }) => comment + code.replace(/^(?:export )?(?:declare )?/, ''));
-    return { name, text: texts.join('\n'), isDeprecated: own.every(({ comment }) => deprecates(comment)) };
+    return { name, text: texts.join('\n') };
   }
   for (const { code } of statements.filter((statement) => /^import (?:type )?\{/.test(statement.code))) {
     const specifier = specifiersOf(code).find(({ to }) => to === name);
@@ -109,8 +107,6 @@ function imported(file, statement, name) {
   return declaration;
 }
 
-const deprecates = (comment) => comment.includes('@deprecated');
-
 /** The file that an import or export statement names, if any. In the assembled package, all such names are relative. */
 function sourceOf(file, statement) {
   const path = / from '([^']+)\.js';$/.exec(statement)?.[1];
@@ -119,8 +115,7 @@ function sourceOf(file, statement) {
 
 function specifiersOf(statement) {
   const list = statement.slice(statement.indexOf('{') + 1, statement.lastIndexOf('}'));
-  return Array.from(list.matchAll(specifierPattern), ([, comment = '', from, to = from]) => ({
-    comment,
+  return Array.from(list.matchAll(specifierPattern), ([, from, to = from]) => ({
     from,
     to,
   }));

@@ -10,7 +10,6 @@ import type { BundledFiles } from './bundled-files.js';
 import { sharingTexts } from './shared-texts.js';
 import type { PageContent } from './types.js';
 
-export * from './deprecated.js';
 export type {
   BallotMarks,
   ModelSource,

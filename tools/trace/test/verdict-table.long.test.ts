@@ -185,7 +185,7 @@ async function assertion(run: () => Promise<{ pass: boolean; message: () => stri
 }
 
 const open = (dir: string, { hasLimit }: Fault) =>
-  openSpecification({ spec: join(dir, 'Dial.tla'), limit: hasLimit ? 1 : undefined });
+  openSpecification({ spec: join(dir, 'Dial.tla'), maxStates: hasLimit ? 1 : undefined });
 const optionsOf = ({ hasUnknownOption, deny }: Fault): object =>
   hasUnknownOption ? { invariantz: true } : { deny };
 const spec = ['--spec', 'Dial.tla'];
@@ -249,7 +249,7 @@ const frontEnds = {
   check: (dir, fault) =>
     assertion(async () => {
       const code = fault.isEmpty ? { ...transcription, Init: () => [] } : transcription;
-      const options = { ...optionsOf(fault), limit: fault.hasLimit ? 1 : undefined };
+      const options = { ...optionsOf(fault), maxStates: fault.hasLimit ? 1 : undefined };
       const { verdict, text } = await checkTranscription(code as never, join(dir, 'Dial.tla'), options);
       console.info(text);
       return { pass: verdict === 'conforms', message: () => '' };
@@ -266,7 +266,7 @@ const frontEnds = {
       };
       await assertEquivalent(join(dir, 'Dial.tla'), code, {
         ...optionsOf(fault),
-        limit: fault.hasLimit ? 1 : undefined,
+        maxStates: fault.hasLimit ? 1 : undefined,
       });
     }),
   assertSchedules: (dir, fault) =>

@@ -21,10 +21,6 @@ export interface CompileOptions {
   /** The module that the cfg file belongs to. */
   readonly root: string;
   readonly config: Config;
-  /** @deprecated Has no effect. */
-  readonly tier?: 'best' | 'packed' | 'values' | undefined;
-  /** @deprecated Has no effect. */
-  readonly packingTime?: number | undefined;
   /**
    * Whether to label steps with their action and its parameters. This is slower, because fewer duplicate successors can
    * be merged.
@@ -32,8 +28,6 @@ export interface CompileOptions {
   readonly labels?: boolean | undefined;
   /** Whether a search counts the steps of each action; see `Engine.actionPaths`. It has no effect with `labels`. */
   readonly countSteps?: boolean | undefined;
-  /** @deprecated Has no effect: `Engine.operator` finds every operator. */
-  readonly operators?: readonly OperatorRequest[] | undefined;
   /**
    * Restricts `Engine.operator` to these operators. By default every operator is available, and the first lookup
    * compiles them all.
@@ -67,8 +61,6 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
    * if memoization is off, or if the specification has side effects such as `TLCSet`.
    */
   readonly threads: (count: number) => ThreadOptions;
-  /** @deprecated Always undefined. */
-  readonly refusal: string | undefined;
 }
 
 /**
@@ -102,8 +94,7 @@ export function compileLowered(
     queryFormals === undefined ? withSymmetry : specializeForQueries(withSymmetry, queryFormals);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
   const program = emitProgram(lowered, { labels, countSteps, memo, operatorNames });
-  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-  const programs: ModelPrograms = { values: program, packed: undefined };
+  const programs: ModelPrograms = { values: program };
   const engine = newEngine({ programs, lowered }, { labels });
   const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may report different state counts, because it compares variables in a different order`;
   return {
@@ -115,8 +106,6 @@ export function compileLowered(
       module: loaderUrl(),
       from: programs,
     }),
-    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    refusal: undefined,
     ignored,
     warnings: [
       ...(config.warnings ?? []),

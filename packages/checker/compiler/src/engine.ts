@@ -9,14 +9,8 @@ import type { Span } from './parse/syntax.js';
  * Its functions throw `EvaluationError`, with the location and the values involved, if an expression cannot be evaluated.
  */
 export interface Engine {
-  /** @deprecated Always absent. Use `decode`. */
-  readonly variableBits?: readonly Int32Array[];
-  /** @deprecated Always absent. Use `operator`. */
-  readonly table?: EngineTable;
   /** The root module. */
   readonly name: string;
-  /** @deprecated Always `values`. */
-  readonly tier: 'values' | 'packed';
   readonly variables: readonly string[];
   /** The actions that label steps. */
   readonly actions: readonly { readonly name: string; readonly formals: readonly string[] }[];
@@ -211,18 +205,4 @@ export interface Behaviour {
   readonly liveness: readonly { readonly name: string; readonly formula: Temporal }[];
   /** Those of `Lowered.probes` that are about behaviours. */
   readonly probes?: Behaviour['liveness'];
-}
-
-/** The type of the deprecated `Engine.table`: operators that were evaluated together. */
-export interface EngineTable {
-  readonly width: number;
-  readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
-  column(request: object): TableColumn | undefined;
-}
-
-/** The position of one operator's value in an `EngineTable`. */
-export interface TableColumn {
-  readonly from: number;
-  readonly words: number;
-  readonly value: (words: Int32Array, at: number) => TlaValue;
 }

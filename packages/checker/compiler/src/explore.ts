@@ -7,7 +7,6 @@
 
 export type { Program } from './codegen/program.js';
 export { type CompiledModel, type CompileOptions, compileModel } from './compile.js';
-export * from './deprecated-explore.js';
 export type { Engine } from './engine.js';
 // Lets a user's declaration files name the types in results through `synod/compiler`. It loads no code.
 // oxlint-disable-next-line import/no-cycle -- Only the declarations form a cycle.

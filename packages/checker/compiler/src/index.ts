@@ -5,7 +5,6 @@
  */
 
 export type { EmitOptions } from './codegen/program.js';
-export * from './deprecated.js';
 export type { Atoms, Behaviour, Temporal } from './engine.js';
 export {
   type BoundOperator,

@@ -75,7 +75,6 @@ export { type EngineStates, engineStates, traverseStateSpace } from './search/tr
 export { Turn } from './search/turns.js';
 export {
   type ConstantOption,
-  eitherOption,
   librariesOf,
   type SpecificationOptions,
   specificationOptionKinds,

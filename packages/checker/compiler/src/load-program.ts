@@ -27,8 +27,6 @@ import type { ConcreteValue, Value } from './values/types.js';
 export interface ModelPrograms {
   /** The generated program. */
   readonly values: Program;
-  /** @deprecated Always undefined. Use `values`. */
-  readonly packed: Program | undefined;
   /** For a worker thread: the state encoding that it shares with the other threads of the search, from `Engine.share`. */
   readonly joined?: SharedEncoding;
 }
@@ -170,8 +168,6 @@ function createEngine(
   const engine: Engine = {
     ...data.engine,
     ...code,
-    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    tier: 'values',
     width,
     successor: out,
     init: createInit(code.init, data, write, withTable, initWriting),

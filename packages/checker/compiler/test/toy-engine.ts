@@ -27,8 +27,6 @@ export function toyEngine({ start, steps, variables = ['x', 'y'], ...rest }: Toy
   const wordsAt = (states: Int32Array, at: number): number[] => [...states.subarray(at, at + width)];
   return {
     name: 'Toy',
-    // oxlint-disable-next-line typescript/no-deprecated -- The field is required.
-    tier: 'packed',
     actions: [],
     variables,
     width,

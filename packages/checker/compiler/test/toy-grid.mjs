@@ -12,7 +12,6 @@ export async function load({
   const successor = new Int32Array(3);
   return {
     name: 'Grid',
-    tier: 'packed',
     variables: ['x', 'y', 'z'],
     actions: [],
     width: 3,

@@ -27,7 +27,6 @@ export async function load({ seed, size = 3000 }) {
   const checksFor = (kind, holds) => (scenario === kind ? [{ name: `K${kind}`, holds }] : []);
   return {
     name: 'Random',
-    tier: 'packed',
     variables: ['high', 'low'],
     actions: [],
     width: 2,

@@ -60,6 +60,5 @@ export {
   type ViolationReport,
 } from '@synod/trace-validation/internal';
 export { type Mapping, readMapping } from '@synod/trace-validation/schemas/internal';
-export * from './deprecated-browser.js';
 // Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
 export type {} from './index.js';

@@ -5,6 +5,5 @@
  * @packageDocumentation
  */
 
-export * from './deprecated.js';
 export * from './public.js';
 export type * from './result-types.js';

@@ -28,6 +28,5 @@ export {
   suggestHidden,
   validateTrace,
 } from '@synod/trace-validation/core/internal';
-export * from './deprecated-judge.js';
 // Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
 export type {} from './index.js';

@@ -18,4 +18,3 @@ export {
   type SpecificationSource,
   type SpecModelOptions,
 } from '@synod/state-space/node/internal';
-export * from './deprecated-models.js';

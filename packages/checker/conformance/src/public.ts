@@ -1,4 +1,4 @@
-// The supported public API. Nothing here is deprecated.
+// The public API, which internal.ts also exports.
 
 export {
   type ActionCoverage,

@@ -58,6 +58,5 @@ export {
   violationText,
   withInstance,
 } from '@synod/trace-validation/text/internal';
-export * from './deprecated-text.js';
 // Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
 export type {} from './index.js';

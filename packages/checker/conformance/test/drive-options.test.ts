@@ -88,7 +88,7 @@ describe.each([
   it('takes a cfg file and libraries', async () => {
     const { spec, cfg, libraries } = dialFiles();
     await assert(spec, dial(), { cfg, libraries });
-    await assert(spec, dial(), { cfg, library: libraries, timeoutMs: 600_000 });
+    await assert(spec, dial(), { cfg, libraries, timeoutMs: 600_000 });
     const error = await errorOf(assert(spec, dial(4), { cfg, libraries }));
     expect(error.code).toBe('diverges');
     expect(error.events).toEqual([{ type: 'Turn' }, { type: 'Turn' }, { type: 'Turn' }]);
@@ -96,7 +96,7 @@ describe.each([
 
   it('keeps the files that come with the path of the module', async () => {
     const { spec, cfg, libraries } = dialFiles();
-    await assert({ spec, cfg, library: libraries } as never, dial());
+    await assert({ spec, cfg, libraries } as never, dial());
   });
 
   it('names the steps by the option events', async () => {

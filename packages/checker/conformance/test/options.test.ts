@@ -72,7 +72,7 @@ it.each<readonly [string, () => unknown]>([
   ['refusals', () => assertConforms(spec, adapter(), { refusals: 'false' as never })],
   ['numRuns', () => assertDriven(spec, adapter(), { numRuns: '5' as never })],
   ['cover', () => generateBehaviours(model.graph(), { cover: 'transitions' as never })],
-  ['library', () => openSpecification({ spec, library: 'modules' as never })],
+  ['libraries', () => openSpecification({ spec, libraries: 'modules' as never })],
 ])('rejects %s of the wrong kind', async (_, call) => {
   await expect((async () => void (await call()))()).rejects.toMatchObject({ code: 'options' });
 });

@@ -43,21 +43,7 @@ it('the trace example distinguishes a conforming trace from a diverging one', as
   expect(await validate(module, trace([flip, flip]))).toMatch(/^line 3: Flip: Flip is enabled in this state/);
 });
 
-it('each deprecated options type points to another options type', () => {
-  const replaced = file('../src/deprecated.ts').matchAll(
-    /@deprecated Use `(\w+)`\. \*\/\n {2}type (?:\w+ as )?(\w*(?:Options|Limits|Source)),/g,
-  );
-  const pairs = Array.from(replaced, ([, by, name]) => `${name}: ${by}`);
-  expect(pairs.length).toBeGreaterThan(5);
-  expect(pairs.filter((pair) => !pair.endsWith('Options'))).toEqual([]);
-});
-
-it('the README lists exactly the functions that are not deprecated', () => {
-  const deprecated = new Set(file('../src/deprecated.ts').match(/\w+(?=,$)/gm));
+it('the README lists exactly the exported functions', () => {
   const documented = new Set(Array.from(readme.matchAll(/^\| `(\w+)` \|/gm), ([, name]) => name));
-  expect([...documented].toSorted()).toEqual(
-    Object.keys(everything)
-      .filter((name) => !deprecated.has(name))
-      .toSorted(),
-  );
+  expect([...documented].toSorted()).toEqual(Object.keys(everything).toSorted());
 });

@@ -12,7 +12,6 @@ export {
   type Unknown,
   type Verdict,
 } from './check.js';
-export * from './deprecated.js';
 export { HistoryError, type HistoryEvent, type Operation, operationsOf } from './history.js';
 export type { Model, Projection, ResultUse, Revision } from './model.js';
 export {

@@ -22,7 +22,6 @@ export {
   type PossibilityVerdict,
   statesReachingGoal,
 } from './dead-ends.js';
-export * from './deprecated.js';
 export { evaluateOnLasso } from './evaluate-on-lasso.js';
 export { type Fairness, type LabelPredicate, never, strongFairness, weakFairness } from './fairness.js';
 export { findLasso, type LivenessVerdict } from './find-lasso.js';

@@ -5,7 +5,6 @@
  */
 
 export * from './constants.js';
-export * from './deprecated.js';
 export { type Exploration, type ExploreOptions, explore } from './explore.js';
 export { instantiate } from './instantiate.js';
 export { randomNumbers } from './random.js';

@@ -46,14 +46,6 @@ export {
   inBothForms,
 } from './model/event-facts.js';
 export {
-  headerCheckOf,
-  isCompiledModel,
-  isolatesRuns,
-  onDemandOf,
-  withDeprecatedFields,
-  withStableStateIds,
-} from './model/fields.js';
-export {
   engineModel,
   growthOf,
   type ModelOfOptions,
@@ -71,6 +63,12 @@ export {
   openedModule,
   writesRegisters,
 } from './model/module.js';
+export {
+  isCompiledModel,
+  isolatesRuns,
+  onDemandOf,
+  withStableStateIds,
+} from './model/on-demand.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';
 export {
   otherEventsText,

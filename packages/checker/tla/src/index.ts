@@ -7,7 +7,6 @@
 export { configValue, type Substitution } from './config/constants.js';
 export { assertExactExport, type Config, parseConfig } from './config/parser.js';
 export { endOfComment } from './config/tokenizer.js';
-export * from './deprecated.js';
 export { type DotValuesHandler, type DotValuesOptions, readDot, readDotValues } from './dot/read.js';
 export type { DotEdgeKind } from './dot/statement.js';
 export type { DotCounts, DotHandler, DotNode, DotOptions, DotSummary } from './dot/types.js';

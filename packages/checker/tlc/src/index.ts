@@ -5,7 +5,6 @@
  */
 
 export { untilInterrupted } from '@synod/signals/internal';
-export * from './deprecated.js';
 export { cacheDirectory, type Environment } from './environment.js';
 export { type ExportOptions, exportModel } from './export/model.js';
 export type { ExportedInstance, ExportPlan } from './export/plan.js';

@@ -28,7 +28,7 @@ Next == \\E n \\in ${range} : Begin(n)
   const events = rounds.map((n) => ({ action: 'Begin', params: [n] }));
   const lines = [{ trace: 1, spec: name }, ...events].map((line) => `${JSON.stringify(line)}\n`);
   const trace = await readTrace({ chunks: lines, file: 'run' });
-  return checkTrace(trace, await openSpecification({ spec, config }), ['run']).report.verdict;
+  return checkTrace(trace, await openSpecification({ spec, cfg: config }), ['run']).report.verdict;
 }
 
 it.each([

@@ -15,7 +15,6 @@ export type {
   MemberChange,
   MemberInfo,
 } from './configuration/configuration.js';
-export * from './deprecated.js';
 export { LogError, type LogErrorCode } from './errors.js';
 export { type MemoryLogDisk, memoryLogDisk } from './memory-store.js';
 export { openLog, type ReplicatedLog } from './open-log.js';

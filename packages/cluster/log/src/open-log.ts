@@ -10,7 +10,7 @@ import { barrierError, lengthError, outcomeError } from './errors.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
 import { recoveryPointOf } from './recovery/recovery-point.js';
-import { type BallotPosition, type LogStatus, withAllCounters } from './status.js';
+import type { BallotPosition, LogStatus } from './status.js';
 import { type MemberDisk, memoryMemberDisk, openMemberDisk } from './storage/member-disk.js';
 import { logTraceGap, warnOfTraceGap } from './trace/segment-writer.js';
 import { startTraceQueue } from './trace/writer-process.js';
@@ -63,8 +63,6 @@ export interface ReplicatedLog {
    * @param to the transferee (default: the most up-to-date member)
    */
   transferLeadership(to?: string): Promise<void>;
-  /** @deprecated Use `transferLeadership`. */
-  handOver(to?: string): Promise<void>;
   /** Shuts down gracefully: transfers leadership, finishes the work in progress, and closes everything. */
   stop(): Promise<void>;
   /** Resolves when the member has stopped. Rejects with the error if it failed. */
@@ -101,7 +99,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   const joined = stored === undefined ? await waitToJoin(options, disk, log) : undefined;
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
-  options.metrics?.connections(withAllCounters(transport.statistics));
+  options.metrics?.connections(transport.statistics);
   const applyStream = new ApplyStream(maxUnreadBytes, recoveryPointOf(options));
   const traceQueue = options.rotatingTrace && (await startTraceQueue(options.rotatingTrace, options.id));
   const shutdown = createShutdown({
@@ -220,8 +218,6 @@ function createLogApi(
     standing: () => replicatedLog.ballotPosition,
     changeMembers: (change) => replicatedLog.changeMembers(change),
     transferLeadership: (to) => replicatedLog.transferLeadership(to),
-    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    handOver: (to) => replicatedLog.transferLeadership(to),
     stop() {
       stopping ??= shutdown.hasStarted
         ? shutdown.stop()

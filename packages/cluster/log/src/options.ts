@@ -124,9 +124,7 @@ const optionNames = namesOf<LogOptions>()(
   'id members cluster data snapshot snapshotAside snapshotOnStop onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader quarantined metrics',
 );
 
-const timingNames = namesOf<TimingOptions>()(
-  'heartbeat electionTimeout startup resend requestTimeout patience outcome',
-);
+const timingNames = namesOf<TimingOptions>()('heartbeat electionTimeout startup resend requestTimeout');
 
 /** An accepted command must fit into one 16 MiB WAL record. The replica's size limit for 1b messages also relies on this. */
 const maxCommandBytesCeiling = 15 * 1024 ** 2;

@@ -1,5 +1,5 @@
 import type { ReplicaStatus } from '@synod/replica';
-import type { FullStatistics, Statistics } from '@synod/runtime';
+import type { Statistics } from '@synod/runtime';
 import type { MemberInfo } from './configuration/configuration.js';
 import type { LogStore } from './store.js';
 
@@ -82,21 +82,11 @@ export interface LogStatus extends MemberStatus {
 /** Receives a member's measurements. */
 export interface LogMetrics {
   /** Called once with the connection counters. The object is updated in place. */
-  connections(statistics: FullStatistics): void;
+  connections(statistics: Statistics): void;
   /** Called with the duration of each disk sync. */
   synced(seconds: number): void;
   /** Called with the size of each durable snapshot, when it is taken, received or opened. */
   snapshot(bytes: number): void;
-}
-
-/** A live view of a transport's counters. A custom transport may omit some, which then read as 0. */
-export function withAllCounters(statistics: Statistics): FullStatistics {
-  const { tls, certificate } = statistics.refused;
-  if (tls !== undefined && certificate !== undefined) return statistics as FullStatistics;
-  return new Proxy({ ...statistics } as FullStatistics, {
-    get: (_, name: keyof Statistics) =>
-      name === 'refused' ? { tls: 0, certificate: 0, ...statistics.refused } : statistics[name],
-  });
 }
 
 /** Wraps a store to report sync times and snapshot sizes. */

@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { type LogMetrics, memoryNetwork, openLog } from '../src/index.js';
+import { memoryNetwork, openLog } from '../src/index.js';
 import { writeChunks } from '../src/snapshots/chunks.js';
-import { withAllCounters } from '../src/status.js';
 
 test.each([
   ['Map', new Map([[1, 2]])],
@@ -22,13 +21,4 @@ test('the channel of a custom transport may be sealed', async () => {
   const log = await openLog({ id: 'a1', members: ['a1'], transport });
   onTestFinished(() => log.stop());
   await expect(log.propose(Uint8Array.of(1))).resolves.toBe(1);
-});
-
-test('metrics get every refusal count as a number, also from a custom transport', () => {
-  const { statistics } = memoryNetwork(['a1']).transport('a1');
-  const { tls: _, certificate: __, ...refused } = statistics.refused;
-  const custom = { ...statistics, refused };
-  const view: Parameters<LogMetrics['connections']>[0] = withAllCounters(custom);
-  custom.sent = 7;
-  expect([view.refused.tls + view.refused.certificate, view.sent]).toEqual([0, 7]);
 });

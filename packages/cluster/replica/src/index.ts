@@ -6,7 +6,6 @@
 
 export { CodecError } from './codec/bytes.js';
 export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/codec.js';
-export * from './deprecated.js';
 export { type Batch, batchId, type LogMessage, noop, type Outcome, type Vote } from './message.js';
 export * from './options.js';
 export { openReplica, type Replica, type ReplicaStatus, requiresLogVoter } from './replica.js';

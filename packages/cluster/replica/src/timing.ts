@@ -18,39 +18,20 @@ export interface ResolvedTiming {
   readonly requestTimeout: number;
 }
 
-/** The `timing` option. If both a deprecated field and its replacement are set, the replacement wins. */
-export interface TimingOptions extends Partial<ResolvedTiming> {
-  /** @deprecated Use `electionTimeout`. */
-  readonly patience?: ReplicaTiming['patience'];
-  /** @deprecated Use `requestTimeout`. */
-  readonly outcome?: number;
-}
+/** The `timing` option. */
+export type TimingOptions = Partial<ResolvedTiming>;
 
-/** `ResolvedTiming` with the field names that the simulator's schedule files store. */
-export interface ReplicaTiming extends Omit<ResolvedTiming, 'electionTimeout' | 'requestTimeout'> {
-  /** The minimum and maximum of `electionTimeout`. */
-  readonly patience: { readonly least: number; readonly most: number };
-  /** `requestTimeout`. */
-  readonly outcome: number;
-}
-
-export const defaultReplicaTiming: ReplicaTiming = {
+const defaults: ResolvedTiming = {
   heartbeat: 1,
-  patience: { least: 6, most: 12 },
+  electionTimeout: { min: 6, max: 12 },
   resend: 4,
-  outcome: 100,
+  requestTimeout: 100,
 };
 
-/** Fills in the defaults, and translates the deprecated names. */
+/** Fills in the defaults. @throws TypeError for an unknown option */
 export function resolveTiming(options: TimingOptions = {}): ResolvedTiming {
-  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-  const { patience, outcome, ...timing }: ReplicaTiming & Partial<ResolvedTiming> = {
-    ...defaultReplicaTiming,
-    ...options,
-  };
-  return {
-    ...timing,
-    electionTimeout: timing.electionTimeout ?? { min: patience.least, max: patience.most },
-    requestTimeout: timing.requestTimeout ?? outcome,
-  };
+  const unknown = Object.keys(options).find((name) => name !== 'startup' && !Object.hasOwn(defaults, name));
+  if (unknown !== undefined) throw new TypeError(`Unknown option "timing.${unknown}".`);
+  const { electionTimeout = defaults.electionTimeout, requestTimeout = defaults.requestTimeout } = options;
+  return { ...defaults, ...options, electionTimeout, requestTimeout };
 }

@@ -7,7 +7,6 @@
 export { type AcceptorState, acceptor, newAcceptor } from './acceptor.js';
 export { exceedsMaxJump, maxBallotJump, nextBallot } from './ballot.js';
 export { type Cluster, clusterOf, defaultTiming, type LearningMode, type Timing } from './cluster.js';
-export * from './deprecated.js';
 export { type EffectQueue, effectQueue, type ReadyEffect } from './effect-queue.js';
 export {
   type HandshakeEffect,

@@ -10,7 +10,6 @@ export * from './client/connect.js';
 export type { Configuration } from './config/configuration.js';
 export { parseConfiguration, readConfiguration } from './config/configuration.js';
 export { shortDigest } from './config/digest.js';
-export * from './deprecated.js';
 export { RuntimeError } from './error.js';
 export {
   formatLogLine,
@@ -42,7 +41,7 @@ export { type Address, formatAddress, parseAddress } from './transport/address.j
 export { defaultLimits, type Limits } from './transport/limits.js';
 export type { Log, LogLine } from './transport/logging.js';
 export * from './transport/memory-network.js';
-export type { DropReason, FullStatistics, RefusalReason, Statistics } from './transport/statistics.js';
+export type { DropReason, RefusalReason, Statistics } from './transport/statistics.js';
 export type { TcpOptions } from './transport/tcp/context.js';
 export { type TcpTransport, tcpTransport } from './transport/tcp/transport.js';
 export type { TlsFiles } from './transport/tls/credentials.js';

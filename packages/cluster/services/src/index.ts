@@ -5,16 +5,12 @@
  * @packageDocumentation
  */
 
-// In each `X as Y` below, X is the descriptive name used in the source. Y is the public name from an earlier release,
-// which is kept for backward compatibility.
-
 export { type BackupOptions, type BackupResult, backUp } from './client/backup.js';
 export type { Send } from './client/command-queue.js';
 export { connectService, type ServiceClient } from './client/connect.js';
 export type { ServiceClientOptions } from './client/options.js';
 export { type ClientSession, openSession, type SessionOptions } from './client/session.js';
 export * from './configuration.js';
-export * from './deprecated.js';
 export type { CopySummary } from './etcd/import/copy-store.js';
 export type { EtcdImportProgress } from './etcd/import/progress.js';
 export { type EtcdImport, type EtcdImportOptions, importEtcd } from './import-etcd.js';

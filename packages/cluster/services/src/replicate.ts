@@ -16,12 +16,7 @@ import { monitorHealth } from './server/health-monitor.js';
 import type { HealthServer } from './server/health-server.js';
 import { createLeaseRecorder } from './server/lease-recorder.js';
 import type { AdditionalMetrics } from './server/metrics.js';
-import {
-  type ReplicateOptions,
-  type ServiceEvents,
-  toLogOptions,
-  withCurrentOptionNames,
-} from './server/options.js';
+import { type ReplicateOptions, type ServiceEvents, toLogOptions } from './server/options.js';
 import { Quarantine } from './server/quarantine.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service, type ServiceOptions } from './server/service.js';
@@ -121,14 +116,13 @@ export interface OpenedMember<Command, Result, Query, Reply> {
  */
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
-  rawOptions: ReplicateOptions,
+  options: ReplicateOptions,
   extend?: (service: Service, stopped: Promise<void>) => Service,
   metrics?: AdditionalMetrics,
   applicationTrace?: TraceRecords,
   ownFormat?: OwnFormat,
 ): Promise<OpenedMember<Command, Result, Query, Reply>> {
-  const logOptions = toLogOptions(rawOptions);
-  const options = withCurrentOptionNames(rawOptions);
+  const logOptions = toLogOptions(options);
   const trace = applicationTrace ?? createTraceRecords(options);
   const events = new EventEmitter<ServiceEvents>();
   const started = Promise.withResolvers<void>();

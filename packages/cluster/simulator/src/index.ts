@@ -14,7 +14,6 @@ export {
   type RolesAdapter,
   rolesAdapter,
 } from './adapters/roles.js';
-export * from './deprecated.js';
 export { ScheduleError } from './errors.js';
 export type { ClientRequest, LogChecker } from './log/checker.js';
 export type { InFlightPacket, LogNetwork, Packet } from './log/network.js';
@@ -31,6 +30,7 @@ export type {
   MachineState,
 } from './log/run.js';
 export { type SimulateLogOptions, simulateLog } from './log/simulate.js';
+export type { ReplicaTiming } from './log/timing.js';
 // A world is a simulated cluster. A move is one step of it, such as a delivery or a crash; a schedule lists moves.
 export { type LogWorld, type LogWorldOptions, openLogWorld, replayLog } from './log/world.js';
 export type { PaxosNode } from './paxos/node.js';

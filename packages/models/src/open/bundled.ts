@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Model, ResultCache } from '@synod/conformance';
-import { assertConstantsMatch, closestMatch, withDeprecatedFields } from '@synod/conformance/internal';
+import { assertConstantsMatch, closestMatch } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
 import { declareImpliedActions } from '../implied-actions.js';
@@ -72,7 +72,7 @@ export function restrictToBundled(model: Model, { name, module, sampled }: Model
     throw new InputError('options', message);
   }
   declareImpliedActions(model.space, module);
-  return withDeprecatedFields({
+  return {
     ...model,
     spec: module,
     checkHeader(trace) {
@@ -95,7 +95,7 @@ export function restrictToBundled(model: Model, { name, module, sampled }: Model
       assertConstantsMatch(trace, constants, name);
       return [];
     },
-  });
+  };
 }
 
 /**

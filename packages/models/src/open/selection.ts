@@ -10,7 +10,7 @@ export interface SpecificationSelection {
   readonly spec?: string | undefined;
   readonly cfg?: string | undefined;
   readonly constant?: readonly string[] | undefined;
-  readonly library?: readonly string[] | undefined;
+  readonly libraries?: readonly string[] | undefined;
   readonly events?: readonly string[] | undefined;
   readonly tlcOutput?: string | undefined;
   readonly variables?: readonly string[] | undefined;
@@ -29,12 +29,12 @@ export interface ModelCatalogue extends BundledModelHooks {
  */
 export async function openSelected(
   catalogue: ModelCatalogue,
-  { model, graph, spec, cfg, constant, library, events, tlcOutput, variables }: SpecificationSelection,
+  { model, graph, spec, cfg, constant, libraries, events, tlcOutput, variables }: SpecificationSelection,
   expired?: () => boolean,
 ): Promise<Model> {
   if (model !== undefined) return openBundled(await catalogue.openProject(), model, catalogue);
   const { openSpecification } = await import('@synod/conformance');
-  const common = { cfg, constant, library, events, expired };
+  const common = { cfg, constant, libraries, events, expired };
   if (graph !== undefined) return openSpecification({ ...common, graph, spec, log: tlcOutput, variables });
   if (spec !== undefined) return openSpecification({ ...common, spec });
   throw noSpecificationError('given');

@@ -95,7 +95,7 @@ export class Search {
 
   /** Counts and judges a schedule. */
   async visit(run: Run): Promise<void> {
-    const { limit: maxStates = Infinity, expired } = this.#settings;
+    const { maxStates = Infinity, expired } = this.#settings;
     if (expired?.() === true)
       return this.#giveUp(`timed out after ${thousands(this.schedules)} of them. Raise "timeoutMs"`);
     this.first ??= run;

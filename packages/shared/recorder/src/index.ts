@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export * from './deprecated.js';
 export { RecorderError } from './errors.js';
 export { type OpenedRecorder, type OpenRecorderOptions, openRecorder } from './open-recorder.js';
 export {

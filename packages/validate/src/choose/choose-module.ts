@@ -107,15 +107,19 @@ function ambiguity(name: string, models: readonly OwnModel[]): InputError {
 }
 
 async function tryOwn(own: OwnModel, file: string, context: ValidationContext): Promise<Decision> {
-  const { spec, library } = own;
+  const { spec, libraries } = own;
   const { engine, constant } = context.options;
   const { expired } = context.search;
   const cfg = cfgOf(own);
   if (!existsSync(cfg)) return { own, ...edited(file, `there is no ${cfg}`) };
   try {
     if (engine !== 'tlc')
-      return { own, wins: true, opened: await openSpecification({ spec, cfg, library, constant, expired }) };
-    await openModule(spec, cfg, library, undefined, expired);
+      return {
+        own,
+        wins: true,
+        opened: await openSpecification({ spec, cfg, libraries, constant, expired }),
+      };
+    await openModule(spec, cfg, libraries, undefined, expired);
   } catch (thrown) {
     const error = asInputError(thrown);
     // A timeout, a false ASSUME or a wrong option must not end in a pass against another module.

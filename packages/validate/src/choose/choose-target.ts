@@ -242,7 +242,7 @@ function bundledTlcModel(project: Project, entry: ModelEntry, constants: Config[
   };
 }
 
-function userTlcModel({ spec, cfg, constant, library }: Settings): TlcModel {
+function userTlcModel({ spec, cfg, constant, libraries }: Settings): TlcModel {
   if (spec === undefined) {
     throw new InputError(
       'options',
@@ -250,5 +250,11 @@ function userTlcModel({ spec, cfg, constant, library }: Settings): TlcModel {
     );
   }
   const module = basename(spec, '.tla');
-  return { dir: dirname(spec), module, cfg: cfg ?? join(dirname(spec), `${module}.cfg`), constant, library };
+  return {
+    dir: dirname(spec),
+    module,
+    cfg: cfg ?? join(dirname(spec), `${module}.cfg`),
+    constant,
+    libraries,
+  };
 }

@@ -8,7 +8,7 @@ import { realPath } from '../find/walk-files.js';
 export interface OwnModel {
   readonly spec: string;
   readonly cfg?: string;
-  readonly library: readonly string[];
+  readonly libraries: readonly string[];
   /** The module that the trace names: `spec`, or one that it extends. */
   readonly named: string;
 }
@@ -20,11 +20,11 @@ export const cfgOf = ({ spec, cfg }: Pick<OwnModel, 'spec' | 'cfg'>): string =>
 export function findNamedModules(
   name: string,
   near: readonly string[],
-  { options: { library = [] }, host: { moduleDirs = [] } }: ValidationContext,
+  { options: { libraries = [] }, host: { moduleDirs = [] } }: ValidationContext,
 ): readonly string[] {
   const filesIn = (dirs: readonly string[]): readonly string[] =>
     dirs.flatMap((dir) => [join(dir, `${name}.tla`), join(dir, `${name}.TLA`)].find(existsSync) ?? []);
-  const [first] = filesIn([...near, ...library]);
+  const [first] = filesIn([...near, ...libraries]);
   return first === undefined ? filesIn(moduleDirs) : [first];
 }
 
@@ -36,18 +36,18 @@ const pathsOf = (model: OwnModel): string => [model.spec, cfgOf(model)].map(real
  * one, and if none fits, it is the fallback. A model of a namesake does not fit.
  */
 export function findModels(name: string, dir: string, context: ValidationContext): readonly OwnModel[] {
-  const { library = [] } = context.options;
+  const { libraries = [] } = context.options;
   const { models = [], moduleDirs = [] } = context.host;
   const modules = new Map(findNamedModules(name, [dir], context).map((file) => [real(file), file]));
   const defaults = Array.from(modules.values(), (spec) => ({
     spec,
     named: spec,
-    library: [...library, ...moduleDirs],
+    libraries: [...libraries, ...moduleDirs],
   }));
   const fitting = (among: typeof models): readonly OwnModel[] =>
     among.flatMap(({ module: spec, cfg, extended }) => {
       const named = extended.find((file) => modules.has(real(file)));
-      return named === undefined ? [] : { spec, cfg, named, library };
+      return named === undefined ? [] : { spec, cfg, named, libraries };
     });
   const [only, other] = defaults.map(pathsOf);
   const preferred = fitting(models).filter((model) => other === undefined && pathsOf(model) === only);

@@ -35,7 +35,7 @@ const everyMonitor = {
   ...everyEngine,
   cfg: 'ignore',
   constant: 'reject',
-  library: 'ignore',
+  libraries: 'ignore',
   // It requires `spec`, which no monitor takes.
   events: 'ignore',
   tlcOutput: 'ignore',
@@ -92,7 +92,7 @@ export const searchPolicy: OptionPolicy = {
   invariants: 'apply',
   cfg: 'apply',
   constant: 'apply',
-  library: 'apply',
+  libraries: 'apply',
   events: 'apply',
   tlcOutput: 'apply',
   variables: 'apply',

@@ -1,7 +1,7 @@
 // A user's test that imports only the entry points for test tools. It works with versions 4 and 5 of vitest and
 // fast-check.
-import { type Adapter, assertDriven, behaviours, driven, specModel } from '@synod/conformance/fast-check';
-import { type Model, openModel, type TraceInput } from '@synod/conformance/vitest';
+import { type Adapter, assertDriven, behaviours, driven } from '@synod/conformance/fast-check';
+import { type Model, openSpecification, type TraceInput } from '@synod/conformance/vitest';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
@@ -37,7 +37,7 @@ interface Flip {
 it('validates traces against a state graph', async () => {
   const { writeFileSync } = await import('node:fs');
   writeFileSync('flip.dot', dot);
-  const model: Model<Flip> = await openModel<Flip>({ graph: 'flip.dot' });
+  const model: Model<Flip> = await openSpecification<Flip>({ graph: 'flip.dot' });
   const header = { trace: 1, spec: 'Flip' };
   const singleFlip: TraceInput = [header, { action: 'Flip', state: { x: 1 } }];
   expect(singleFlip).toConformTo(model);
@@ -56,7 +56,7 @@ it('runs model-based tests on a program, and shrinks a failure to the shortest b
   const { writeFileSync } = await import('node:fs');
   writeFileSync('Flip.tla', module);
   writeFileSync('Flip.cfg', 'INIT Init NEXT Flip');
-  const model = await specModel<Flip>('Flip.tla');
+  const model = await openSpecification<Flip>({ spec: 'Flip.tla' });
   await assertDriven(model, counterAdapter(1000), { numRuns: 20 });
   await fc.assert(driven(model, counterAdapter(1000)), { numRuns: 20 });
   await expect(assertDriven(model, counterAdapter(3), { seed: 1 })).rejects.toThrow(

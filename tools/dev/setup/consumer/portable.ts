@@ -1,12 +1,12 @@
 // A sample consumer that imports the packages that do not need Node. It is compiled without Node's types.
 import { compileModel, evaluator, exploreEngine, loadModules } from '@synod/compiler';
-import { check, readTlcExport, type Verdict } from '@synod/conformance';
+import { modulesModel, readExecution, reportTrace } from '@synod/conformance/browser';
 import { Consensus } from '@synod/consensus';
 import { checkLiveness, consensusClaim } from '@synod/liveness';
 import { Paxos } from '@synod/paxos';
 import { acceptor, clusterOf } from '@synod/roles';
 import { allFaults, simulate } from '@synod/simulator';
-import { depth, explore, instantiate, type Specification, shortestPaths } from '@synod/spec';
+import { depth, explore, instantiate, shortestPaths } from '@synod/spec';
 import { InputError, interval, key, modelValue, parseConfig, parseValue, set } from '@synod/tla';
 import { chosen, type State, Voting } from '@synod/voting';
 
@@ -56,60 +56,30 @@ export function liveness(): string {
   return results.map(({ verdict }) => (verdict.holds ? 'holds' : 'refuted')).join(', ');
 }
 
+const flipText =
+  "---- MODULE Flip ----\nEXTENDS Integers\nVARIABLE x\nStart == x = 0\nFlip == x' = 1 - x\n====\n";
+const flipConfig = parseConfig('INIT Start NEXT Flip');
+const loadFlip = () => loadModules('Flip', async (name) => (name === 'Flip' ? flipText : undefined));
+
 /** Compiles `x' = 1 - x` from text, explains a step and explores all states. */
 export async function compiler(): Promise<string> {
-  const text =
-    "---- MODULE Flip ----\nEXTENDS Integers\nVARIABLE x\nStart == x = 0\nFlip == x' = 1 - x\n====\n";
-  const modules = await loadModules('Flip', async (name) => (name === 'Flip' ? text : undefined));
+  const modules = await loadFlip();
   const explained = evaluator(modules, 'Flip', {}).explainStep('Flip', [], { x: 0 }, { x: 0 });
-  const { engine } = compileModel({ modules, root: 'Flip', config: parseConfig('INIT Start NEXT Flip') });
+  const { engine } = compileModel({ modules, root: 'Flip', config: flipConfig });
   const { distinct, generated } = await exploreEngine(engine);
   const conjuncts = explained.holds ? [] : explained.conjuncts.map((conjunct) => conjunct.text);
   return `${conjuncts.join(', ')}; ${generated} states generated, ${distinct} distinct`;
 }
 
-/** Checks the TypeScript version of `Flip` against a correct TLC state graph and an incorrect one. */
+/** Validates a correct trace of `Flip` and an incorrect one. */
 export async function conformance(): Promise<string> {
-  const correct = await compare(dotEdge(1, 2) + dotEdge(2, 1));
-  const wrong = await compare(dotEdge(1, 2) + dotEdge(2, 2));
-  return `${correct.conforms}, ${wrong.divergences.map(({ type }) => type).join(' ')}`;
-}
-
-const Flip: Specification<unknown, { readonly x: number }> = {
-  name: 'Flip',
-  constantNames: [],
-  variables: ['x'],
-  constants: () => ({}),
-  *Init() {
-    yield { x: 0 };
-  },
-  *Next(_, s) {
-    yield { action: 'Flip', parameters: [], state: { x: 1 - s.x } };
-  },
-  actions: { Flip: { formals: {}, next: (_, s) => [{ x: 1 - s.x }] } },
-  operators: {},
-  invariants: [],
-  refinements: [],
-};
-
-async function compare(steps: string): Promise<Verdict> {
-  const head = 'strict digraph DiskGraph {\nnodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n';
-  const nodes = '1 [label="x = 0",style = filled]\n2 [label="x = 1"];\n';
-  const dot = `${head}${nodes}${steps}{rank = same; 1;}\n}\n}\n`;
-  const exported = await readTlcExport({
-    module: 'Flip',
-    variables: ['x'],
-    labels: new Map([['Flip', { action: 'Flip', parameters: [] }]]),
-    operators: [],
-    counts: { distinct: 2, generated: 3 },
-    steps: { chunks: [dot], file: 'steps.dot' },
-    states: { chunks: ['<<"S", <<0>>>>\n<<"S", <<1>>>>\n'], file: 'states.txt' },
-  });
-  return check(instantiate(Flip, {}), exported);
-}
-
-function dotEdge(from: number, to: number): string {
-  return `${from} -> ${to} [label="Flip",color="black",fontcolor="black"];\n`;
+  const model = modulesModel(await loadFlip(), 'Flip', flipConfig);
+  const verdictOf = async (x: number): Promise<string> => {
+    const text = `{"trace":1,"spec":"Flip"}\n{"action":"Flip","state":{"x":${x}}}\n`;
+    const trace = await readExecution({ file: 'flip.ndjson', chunks: [text] });
+    return reportTrace(trace, model, ['flip.ndjson']).verdict;
+  };
+  return `${await verdictOf(1)}, ${await verdictOf(0)}`;
 }
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);

@@ -15,8 +15,8 @@ const areas = {
     /^packages\/validate\/src\/(?:conclude\/.*|validate-traces|paxos\/(?:check-run|matcher|merge|passes|rejection|unchecked))\.ts/,
   prover:
     /^packages\/checker\/prover\/src\/(?:checklist|theorem|proof\/(?:claim|discharge|formula-obligations|lemmas|obligation|safety-obligations|transition-system))\.ts/,
-  roles: /^packages\/cluster\/roles\/src\/(?!deprecated)/,
-  replica: /^packages\/cluster\/replica\/src\/(?!deprecated)/,
+  roles: /^packages\/cluster\/roles\/src\//,
+  replica: /^packages\/cluster\/replica\/src\//,
   storage: /^packages\/cluster\/log\/src\/storage\//,
 };
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type Application, type DocumentationEntryPoint, type ProjectReflection, TypeScript } from 'typedoc';
 import { recommendedEntries } from '../packages.mjs';
 
-/** Converts the recommended entry points, under the names that users import and without their deprecated exports. */
+/** Converts the recommended entry points, under the names that users import. */
 export function convertApi(app: Application, root: string): ProjectReflection {
   // TypeDoc reads the declarations, because its compiler is older than the one that checks the sources.
   const files = recommendedEntries(root).map(({ name, dir, types }) => ({
@@ -19,20 +19,7 @@ export function convertApi(app: Application, root: string): ProjectReflection {
     if (sourceFile === undefined) throw new Error(`${file} has not been built`);
     return { displayName: name, program, sourceFile };
   });
-  hideDeprecatedExports(program.getTypeChecker());
   // A function is documented in the first module that exports it, which should be the one that has its types.
   entries.sort((a, b) => Number(a.displayName === 'synod') - Number(b.displayName === 'synod'));
   return app.converter.convert(entries);
-}
-
-/**
- * TypeDoc ignores a `@deprecated` tag on a re-export. Removing the export after the conversion would also remove its
- * new name, which TypeDoc may have made a reference to the old one.
- */
-function hideDeprecatedExports(checker: TypeScript.TypeChecker): void {
-  const exportsOf = checker.getExportsOfModule.bind(checker);
-  checker.getExportsOfModule = (module) =>
-    exportsOf(module).filter(
-      (symbol) => !symbol.getJsDocTags(checker).some(({ name }) => name === 'deprecated'),
-    );
 }

@@ -1,8 +1,6 @@
 // The parts of the manual that only the site has, because elsewhere `--help` and the editor show them.
 import { program } from '@synod/trace';
-import { publishedPackages } from '../packages.mjs';
 import { code, read } from './declarations.js';
-import { deprecatedNames } from './deprecated-names.js';
 
 type Command = ReturnType<typeof program>;
 
@@ -12,15 +10,11 @@ const helpWidth = 100;
 const extended = (path: string, text: string): [string, string] => [path, `${read(path)}\n${text}\n`];
 
 /** The Markdown of the pages that are generated or extended, by their path in the repository. */
-export function generatedPages(root: string): ReadonlyMap<string, string> {
+export function generatedPages(): ReadonlyMap<string, string> {
   const synod = program(() => {}, true);
   const commands = subcommands(synod);
   return new Map([
     extended('docs/reference/commands.md', `${commandTable(commands)}\n\n${helpBlock(synod)}`),
-    extended(
-      'docs/reference/deprecated-names.md',
-      deprecatedNames(publishedPackages(root).map(({ dir }) => dir)),
-    ),
     ...commands.map((command): [string, string] => [
       `docs/reference/commands/${command.name()}.md`,
       helpSections(command, ['synod']),

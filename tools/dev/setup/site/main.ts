@@ -51,7 +51,7 @@ const app = await Application.bootstrap(
 );
 
 const project = convertApi(app, root);
-const { pages, files } = findContents(root, generatedPages(root));
+const { pages, files } = findContents(root, generatedPages());
 defineTheme(app, pages);
 addToolbar(app);
 await app.generateDocs(project, output);

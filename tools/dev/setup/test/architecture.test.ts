@@ -255,38 +255,25 @@ it('the CLI loads the self-check packages only on demand', () => {
   ]);
 });
 
-describe('old names', () => {
-  const isDeprecated = (file: string) => /\/deprecated(?:-[a-z]+)?\.ts$/.test(file);
-
-  it('no entry file except deprecated.ts renames an export', () => {
-    const entryFiles = new Set(
-      entryPoints(root).map(({ dir, module }) => join(dir, module.replace(/dist(.*)\.js/, 'src$1.ts'))),
-    );
-    const renames: string[] = [];
-    // Iterating a set also visits the elements added meanwhile.
-    for (const file of entryFiles) {
-      const { statements } = ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest);
-      for (const { exportClause, moduleSpecifier } of statements.filter(isExportDeclaration)) {
-        const specifier = (moduleSpecifier as ts.StringLiteral | undefined)?.text ?? '';
-        const target = join(dirname(file), specifier.replace(/\.js$/, '.ts'));
-        if (exportClause === undefined && specifier.startsWith('.') && !isDeprecated(target))
-          entryFiles.add(target);
-        const names =
-          exportClause !== undefined && ts.isNamedExports(exportClause) ? exportClause.elements : [];
-        for (const { name, propertyName } of names)
-          if (propertyName !== undefined) renames.push(`${file}: ${name.text}`);
-      }
+it('no entry file renames an export', () => {
+  const entryFiles = new Set(
+    entryPoints(root).map(({ dir, module }) => join(dir, module.replace(/dist(.*)\.js/, 'src$1.ts'))),
+  );
+  const renames: string[] = [];
+  // Iterating a set also visits the elements added meanwhile.
+  for (const file of entryFiles) {
+    const { statements } = ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest);
+    for (const { exportClause, moduleSpecifier } of statements.filter(isExportDeclaration)) {
+      const specifier = (moduleSpecifier as ts.StringLiteral | undefined)?.text ?? '';
+      const target = join(dirname(file), specifier.replace(/\.js$/, '.ts'));
+      if (exportClause === undefined && specifier.startsWith('.')) entryFiles.add(target);
+      const names =
+        exportClause !== undefined && ts.isNamedExports(exportClause) ? exportClause.elements : [];
+      for (const { name, propertyName } of names)
+        if (propertyName !== undefined) renames.push(`${file}: ${name.text}`);
     }
-    expect(renames).toEqual([]);
-  });
-
-  it('only deprecated.ts imports from legacy/', () => {
-    const importers = importsIn(sourcesIn('(?:packages|tools)/.*/src')).filter(
-      ({ file, target }) => target.includes('/legacy/') && !file.includes('/legacy/'),
-    );
-    expect(importers).not.toEqual([]);
-    expect(listed(importers.filter(({ file }) => !isDeprecated(file)))).toEqual([]);
-  });
+  }
+  expect(renames).toEqual([]);
 });
 
 describe('verdicts', () => {

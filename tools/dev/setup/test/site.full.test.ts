@@ -37,7 +37,7 @@ it('the build does not replace a directory that has other files', slow, async ()
   expect(readdirSync(dir)).toContain('notes.txt');
 });
 
-it('the site and the package document the same exports, and no deprecated ones', slow, async () => {
+it('the site and the package document the same exports', slow, async () => {
   const assembled = await run(process.execPath, [join(root, 'tools/dev/setup/run.cjs'), 'assemble']);
   expect(assembled.status, assembled.output).toBe(0);
   expect(readdirSync(join(site, 'modules'))).toHaveLength(recommendedEntryPoints.length);
@@ -54,12 +54,11 @@ it('the site and the package document the same exports, and no deprecated ones',
     return inSite;
   });
   expect(documented).toContain('openSpecification');
-  expect(documented, 'it has a deprecated alias').toContain('GeneratedSuite');
   expect(documented).not.toContain('CertifiedSource');
   expect(readFileSync(join(site, 'functions/synod_explorer.checkModel.html'), 'utf8')).toContain('liveness');
 });
 
-it('the site has the help of every command, and the deprecated exports', () => {
+it('the site has the help of every command', () => {
   const reference = (name: string): string => readFileSync(join(site, `docs/reference/${name}.html`), 'utf8');
   const synod = program(() => {}, true);
   const names = synod
@@ -71,7 +70,6 @@ it('the site has the help of every command, and the deprecated exports', () => {
   for (const name of names) expect(reference(`commands/${name}`)).toContain(`Usage: synod ${name}`);
   expect(reference('commands/kv')).toContain('Usage: synod kv put');
   expect(reference('commands')).not.toContain('Manual: ');
-  expect(reference('deprecated-names')).toMatch(/AskedOperator.*\n.*OperatorRequest/);
 });
 
 it('a listing shows the name of its file', () => {

@@ -23,9 +23,9 @@ function withLibrary() {
   return { module: writeModule(`INSTANCE Names\n${toggle}`), directory };
 }
 
-it.each(['libraries', 'library'])('%s is the search path', async (name) => {
+it('libraries is the search path', async () => {
   const { module, directory } = withLibrary();
-  const options = { [name]: [directory] };
+  const options = { libraries: [directory] };
   expect((await runEverywhere({ module, ...program }, options)).outcomes).toEqual(everywhere('passes'));
   expect((await checkModel(module, options)).verdict).toBe('holds');
 });
@@ -53,11 +53,11 @@ it.each([[['Togle']], [['Toggle(m)']], [['Toggle', 'Toggle']]])('events %j is an
   for (const { message } of Object.values(errors)) expect(message).toContain('events: ');
 });
 
-it.each(['maxStates', 'limit'])('%s bounds each search of the states', async (name) => {
+it('maxStates bounds each search of the states', async () => {
   const subject = { module: plainModule(), ...program };
-  expect((await runEverywhere(subject, { [name]: 2 })).outcomes).toEqual(everywhere('passes'));
+  expect((await runEverywhere(subject, { maxStates: 2 })).outcomes).toEqual(everywhere('passes'));
   // The others generate states on demand, and the commands have their own flags.
-  expect((await runEverywhere(subject, { [name]: 1 })).outcomes).toEqual({
+  expect((await runEverywhere(subject, { maxStates: 1 })).outcomes).toEqual({
     ...everywhere('passes'),
     ...all(['assertEquivalent', 'assertConforms', 'assertSchedules'], 'rejected'),
   });

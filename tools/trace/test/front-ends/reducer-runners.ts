@@ -60,11 +60,11 @@ for await (const line of createInterface({ input: process.stdin })) {
   return [process.execPath, file];
 }
 
-function flagsOf({ module }: Reducer, { events, cfg, libraries, library, deny }): readonly string[] {
+function flagsOf({ module }: Reducer, { events, cfg, libraries, deny }): readonly string[] {
   const flags = [
     ['--events', events?.join(', ')],
     ['--cfg', cfg],
-    ['--library', (libraries ?? library)?.[0]],
+    ['--library', libraries?.[0]],
     ['--deny', deny?.join()],
   ];
   return ['--spec', module, ...flags.filter(([, value]) => value !== undefined).flat()];

@@ -29,8 +29,6 @@ import {
 
 /** A specification compiled to JavaScript, with the data that the code refers to. It can be sent to a worker thread. */
 export interface Program {
-  /** The code generation backend. Always `values`; `packed` remains in the type for compatibility. */
-  readonly tier: 'values' | 'packed';
   /** The generated JavaScript, indented for reading. */
   readonly code: string;
   readonly data: unknown;
@@ -121,7 +119,6 @@ export function emitProgram(
   const named = [...lowered.operators.values()].filter((item) => operatorNames?.has(item.name) ?? true);
   let operators: Code | undefined;
   return {
-    tier: 'values',
     code: `// ${name}. Variables: ${names}. p0 is x0'; y0 is x0' while it is being computed.\n${code}`,
     data: {
       ...data,

@@ -95,26 +95,6 @@ export class StaticAnalysis {
     );
   }
 
-  /** @deprecated Use `isConstant`. */
-  isFixed(formula: Formula, constants?: ReadonlySet<Name>): boolean {
-    return this.isConstant(formula, constants);
-  }
-
-  /** @deprecated Use `isBoolean`. */
-  isTruth(formula: Formula): boolean {
-    return this.isBoolean(formula);
-  }
-
-  /** @deprecated Use `isEvaluatedOnce`. */
-  isOnce(definition: Definition): boolean {
-    return this.isEvaluatedOnce(definition);
-  }
-
-  /** @deprecated Use `strictDependencies`. */
-  surely(formula: Formula): Dependencies {
-    return this.strictDependencies(formula);
-  }
-
   #dependencies(formula: Formula): Dependencies {
     return getOrCompute(this.#formulas, formula, () =>
       this.#computeDependencies(formula, (part) => this.#dependencies(part)),

@@ -43,14 +43,6 @@ export interface Definition {
   readonly action?: string;
   /** Whether it is a LET definition or an argument, and so may use enclosing names. */
   readonly inner: boolean;
-  /** @deprecated Set only on definitions from the source text. Inspect the calls in `body` instead. */
-  readonly recursive?: boolean;
-  /**
-   * @deprecated 0 constant, 1 state, 2 action. Set only on definitions from the source text. Inspect `body` instead.
-   */
-  readonly level?: 0 | 1 | 2;
-  /** @deprecated Always absent. A formula that is substituted for a variable of an instance has `replaces`. */
-  readonly standsForVariable?: boolean;
 }
 
 /** `x, y \in S` or `<<x, y>> \in S`. */

@@ -302,7 +302,6 @@ function lowerOnce<Key>(
   const { lowering } = enclosing;
   const locals = parameters.map((item) => newLocal(lowering, item.name, item.arity));
   const result = { ...newDefinition(lowering, name, constant(false, span)), parameters: locals, ...extra };
-  addDeprecatedMembers(result, lowering);
   cache.set(key, result);
   const inner = withLocals(enclosing, locals);
   catchStackOverflow(placeOf(span), () => {
@@ -312,18 +311,6 @@ function lowerOnce<Key>(
     result.body = isFunction && lowered.op === 'function' ? { ...lowered, self } : lowered;
   });
   return result;
-}
-
-/** Adds `recursive` and `level` as non-enumerable getters, so that copying a definition does not compute them before it has a body. */
-function addDeprecatedMembers(definition: Definition, lowering: Lowering): void {
-  const level = (): number => {
-    const { now, next } = lowering.facts.readsOf(definition);
-    return next.size > 0 ? 2 : Math.min(now.size, 1);
-  };
-  Object.defineProperties(definition, {
-    recursive: { get: () => lowering.facts.isRecursive(definition) },
-    level: { get: level },
-  });
 }
 
 function lowerCall(definition: Definition, expression: Application, env: Environment): Formula {

@@ -21,7 +21,7 @@ function withHidden<T>(
         },
         view,
       },
-      { limit: 500 },
+      { maxStates: 500 },
     ),
   );
 }

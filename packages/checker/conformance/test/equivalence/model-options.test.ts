@@ -6,14 +6,19 @@ import { count, counterModule, outcome, writeModule } from './module.js';
 
 const counter = { initial: { n: 0 }, reduce: count<{ n: number }> };
 
-it.each(['library', 'libraries'])('finds a module with the option %s', async (option) => {
+it('finds a module in `libraries`', async () => {
   const dir = dirname(writeModule('', '', { Counter: counterModule }));
   const file = writeModule('VARIABLE n\nINSTANCE Counter');
-  expect(await outcome(assertEquivalent(file, counter, { [option]: [dir] }))).toBe('passed');
+  expect(await outcome(assertEquivalent(file, counter, { libraries: [dir] }))).toBe('passed');
   expect(await outcome(assertEquivalent(file, counter))).toMatch(/^tla-unknown-module/);
 });
 
-it.each(['limit', 'maxStates'])('limits the model and the program with %s', async (option) => {
+it.each([{ library: [] }, { limit: 2 }])('refuses the option %j', async (options) => {
+  const assertion = assertEquivalent(writeModule(counterModule), counter, options as never);
+  expect(await outcome(assertion)).toMatch(/^unknown-option/);
+});
+
+it('limits the model and the program with `maxStates`', async () => {
   const file = writeModule(counterModule);
   const growing = {
     initial: { n: 0, calls: 0 },
@@ -21,9 +26,9 @@ it.each(['limit', 'maxStates'])('limits the model and the program with %s', asyn
       count({ ...state, calls: Math.min(20, state.calls + 1) }, event),
     view: ({ n }: { n: number }) => ({ n }),
   };
-  expect(await outcome(assertEquivalent(file, counter, { [option]: 2 }))).toMatch(/^limit/);
-  expect(await outcome(assertEquivalent(file, growing, { [option]: 10 }))).toMatch(/^inconclusive/);
-  expect(await outcome(assertEquivalent(file, growing, { [option]: 100 }))).toBe('passed');
+  expect(await outcome(assertEquivalent(file, counter, { maxStates: 2 }))).toMatch(/^limit/);
+  expect(await outcome(assertEquivalent(file, growing, { maxStates: 10 }))).toMatch(/^inconclusive/);
+  expect(await outcome(assertEquivalent(file, growing, { maxStates: 100 }))).toBe('passed');
 });
 
 it('says what to pass in place of an opened model', async () => {

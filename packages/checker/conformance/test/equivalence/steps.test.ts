@@ -252,7 +252,7 @@ it.each([
   [{ ...counter, veiw: count }, {}, /^unknown-option.*view/],
   [counter, { mode: 'refines' }, /^options.*mode/],
   [counter, { refines: ['Nothing'] }, /^refinement.*Nothing/],
-  [counter, { limit: 2 }, /^limit/],
+  [counter, { maxStates: 2 }, /^limit/],
 ])('rejects invalid arguments (%#)', async (program, options: object, expected) => {
   expect(await outcome(assertEquivalent(writeModule(counterModule), program, options))).toMatch(expected);
 });

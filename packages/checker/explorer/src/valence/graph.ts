@@ -54,7 +54,7 @@ const defaults = {
  */
 export async function findValence(file: string, options: ValenceOptions = {}): Promise<ValenceGraph> {
   const { maxStates = defaults.maxStates, onProgress } = options;
-  const model = await openEngine({ spec: file, config: options.cfg, constant: options.constant });
+  const model = await openEngine({ spec: file, cfg: options.cfg, constant: options.constant });
   const { engine } = model;
   const decided = decisionsName(model, options.decided, file);
   const isCrash = crashPredicate(model, options.crashes);

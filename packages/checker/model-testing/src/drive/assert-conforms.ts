@@ -76,7 +76,7 @@ export async function assertConforms<V extends Vocabulary>(
     return assertPassed(await driveAll(opened, adapter, { behaviours }, driveOptions), false);
   }
   const driver = new Driver(opened, adapter, driveOptions);
-  assertPassed(await driver.search({ limit: settings.limit, limitName: '"maxStates"' }), true);
+  assertPassed(await driver.search({ limit: settings.maxStates, limitName: '"maxStates"' }), true);
 }
 
 function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boolean): void {

@@ -1,7 +1,6 @@
 // Finds the behaviour and the violation that a saved counterexample describes.
 import {
   type ExtendedSpace,
-  headerCheckOf,
   type Model,
   onDemandOf,
   type SpaceStep,
@@ -41,7 +40,7 @@ export function resolveCounterexample(model: Model, trace: Trace): Counterexampl
       'cannot replay this trace: it must list every step in order, without hidden actions or skipped lines.';
     throw new InputError('replay', message, header.place);
   }
-  headerCheckOf(model)?.(trace);
+  model.checkHeader?.(trace);
   const bounded: ExtendedSpace = (onDemandOf(model) ?? model).space;
   // As in TLC, the last state of a counterexample may lie beyond a constraint.
   const space = onDemandOf(model) === undefined ? bounded : (bounded.unconstrained?.(() => {}) ?? bounded);

@@ -18,15 +18,7 @@ export interface EngineFiles extends EventsOption, Pick<SpecificationOptions, 'c
   /** The TLA+ module. */
   readonly spec: FileReference;
   /** The cfg file. Default: `<module>.cfg` in the module's directory. */
-  readonly config?: FileReference | undefined;
-  /** An alias of `config`. */
   readonly cfg?: FileReference | undefined;
-  /** An alias of `libraries`. */
-  readonly library?: readonly string[] | undefined;
-  /** @deprecated Has no effect: there is only one state representation. */
-  readonly tier?: 'best' | 'packed' | 'values' | undefined;
-  /** @deprecated Has no effect: every operator is available. */
-  readonly operators?: readonly OperatorRequest[] | undefined;
   /**
    * Whether to compile goal-directed successor functions, which trace validation uses to find the steps that match an
    * event.
@@ -53,7 +45,7 @@ function missingCfgError(file: string, error: InputError): InputError {
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   checkFileOptions(files, 'openEngine');
-  const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, keep: cache } = files;
+  const { spec, cfg: config, asked: isGoalDirected = false, keep: cache } = files;
   const { expired, events, constant } = files;
   const library = librariesOf(files);
   const file = pathOf(spec);

@@ -16,7 +16,6 @@ import { namedValues } from '../state-values.js';
 import { exportAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { constraintNames, isConstrained } from './config.js';
-import { withDeprecatedFields } from './fields.js';
 import { type FileReference, pathOf, readConfig } from './files.js';
 import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
@@ -37,8 +36,6 @@ export interface OpenModelOptions extends Pick<SpecificationOptions, 'libraries'
    * by `synod export`. A plain TLC dump does not record its cfg file.
    */
   readonly cfg?: FileReference | undefined;
-  /** An alias of `libraries`. */
-  readonly library?: readonly string[] | undefined;
   /** The console output of the TLC run that wrote the graph, used to check that the graph is complete. */
   readonly log?: FileReference | undefined;
   /** The order of the variables, if the file does not specify one. */
@@ -65,9 +62,7 @@ export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
     throw new InputError('options', '--constant cannot change an exported graph: pass only the module');
   const file = pathOf(options.graph);
   const { name = file, keep: cache, variables } = options;
-  // `config` is the alias that a module without a graph accepts.
-  const { cfg: cfgFile = (options as Pick<EngineFiles, 'config'>).config } = options;
-  const [specFile, cfg, log] = [options.spec, cfgFile, options.log].map((path) => path && pathOf(path));
+  const [specFile, cfg, log] = [options.spec, options.cfg, options.log].map((path) => path && pathOf(path));
   const exportCfg = specFile === undefined ? undefined : await assertUpToDate(file, specFile);
   const sharedCfg = specFile !== undefined;
   const exported = await openGraph(file, { cfg, sharedCfg, log, variables, keep: cache });
@@ -93,7 +88,7 @@ export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
       : whileOpening(options.expired, () => moduleChecks(spec, specFile as string, graph))),
   };
   const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
-  return withDeprecatedFields<V>({
+  return {
     spec: spec?.root ?? graph.name,
     name,
     space,
@@ -107,7 +102,7 @@ export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
       ...(isCfgUnused ? [otherModuleWarning(cfg, spec.root)] : []),
     ],
     checkHeader: (trace) => (cfg === undefined ? checkHeaderLeniently : checkHeader)(trace, spec, name),
-  });
+  };
 }
 
 /** Opens the module with the given cfg file or, by default, with the export's cfg file if it fits the module. */

@@ -24,7 +24,6 @@ import { engineAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
 import { type Enumerated, explorationOf } from './enumeration.js';
-import { withDeprecatedFields, withReplacement } from './fields.js';
 import type { Model } from './model.js';
 import {
   checkHeader,
@@ -34,6 +33,7 @@ import {
   openedModule,
   writesRegisters,
 } from './module.js';
+import { withOnDemand, withReplacement } from './on-demand.js';
 import { eventLabelsOfNext, labelsOfActions, labelsOfNext } from './parameter-ranges.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -102,7 +102,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     warnings: syntaxWarnings(spec.modules),
     checkHeader: (trace) => checkHeader(trace, spec, displayName),
   };
-  return withDeprecatedFields(
+  return withOnDemand(
     model,
     writesRegisters(spec.modules)
       ? () => lazyOnDemand(spec, () => ({ ...specSpace(reopen()), checks }))
@@ -291,7 +291,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     actions: () => system.actions.map((action) => action.name),
     largestNumber: () => largestNumberIn(Object.values(constants).map(key).join(' ')),
   });
-  return withDeprecatedFields<V>({
+  return {
     spec: system.name,
     name,
     space: lazySpace(
@@ -310,7 +310,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
       assertConstantsMatch(trace, constants, name);
       return [];
     },
-  });
+  };
 }
 
 /** A state space that is created on first use. */

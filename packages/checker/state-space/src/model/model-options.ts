@@ -1,6 +1,5 @@
 import {
   type ConstantOption,
-  eitherOption,
   librariesOf,
   type SpecificationOptions,
   specificationOptionKinds,
@@ -24,8 +23,6 @@ export interface EventsOption {
 export interface ModelOptions extends SpecificationOptions, EventsOption {
   /** The maximum number of states. A search that needs more has no verdict. */
   readonly maxStates?: number | undefined;
-  /** An alias of `maxStates`. */
-  readonly limit?: number | undefined;
   /** The time limit for the whole check, after which it is inconclusive. Default: none. */
   readonly timeoutMs?: number | undefined;
 }
@@ -36,27 +33,26 @@ export const modelOptionKinds: OptionKinds<ModelOptions> = {
   ...specificationOptionKinds,
   events: 'strings',
   maxStates: positive,
-  limit: positive,
   timeoutMs: timeoutKind,
 };
 
-/** `ModelOptions` with one name for each option, as `openSpecification` takes them. */
+/** `ModelOptions`, as `openSpecification` takes them. */
 export interface ModelSettings extends ConstantOption, EventsOption {
   readonly cfg: FileReference | undefined;
-  readonly library: readonly string[] | undefined;
-  readonly limit: number | undefined;
+  readonly libraries: readonly string[] | undefined;
+  readonly maxStates: number | undefined;
   readonly expired: Deadline | undefined;
 }
 
 /** Starts the clock of `timeoutMs`. */
 export function modelSettings(options: ModelOptions): ModelSettings {
-  const { cfg, constant, events, timeoutMs } = options;
+  const { cfg, constant, events, maxStates, timeoutMs } = options;
   return {
     cfg,
     constant,
     events,
-    library: librariesOf(options)?.map(pathOf),
-    limit: eitherOption(options, 'maxStates', 'limit'),
+    libraries: librariesOf(options)?.map(pathOf),
+    maxStates,
     expired: timeoutMs === undefined ? undefined : deadlineAt(performance.now() + timeoutMs),
   };
 }

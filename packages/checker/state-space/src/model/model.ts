@@ -41,10 +41,6 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
    * @throws InputError `other-spec`, `other-constants`, `unknown-constant`
    */
   readonly checkHeader?: ((trace: { readonly header: TraceHeader }) => readonly string[]) | undefined;
-  /** @deprecated Renamed to `checkHeader`. */
-  readonly admit?: (trace: { readonly header: TraceHeader }) => readonly string[];
-  /** @deprecated Renamed to `onDemand`. */
-  readonly searched?: Pick<Model, 'space' | 'guards'> | undefined;
   /** A phantom field that carries the type parameter. It is never set. */
   readonly vocabulary?: V;
 }

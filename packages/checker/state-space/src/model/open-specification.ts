@@ -1,4 +1,3 @@
-import { eitherOption } from '@synod/compiler/internal';
 import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
@@ -6,14 +5,14 @@ import { type EngineFiles, openEngine } from '../engine/open.js';
 import { whileOpening } from '../interrupt.js';
 import type { FileReference } from './files.js';
 import type { OpenModelOptions } from './from-graph.js';
-import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
+import { engineModel, modelOf } from './from-spec.js';
 import type { Model } from './model.js';
 import type { EventsOption, ModelSettings } from './model-options.js';
 import { checkFileOptions } from './source-options.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** A TypeScript specification with the values of its constants. */
-export interface TypeScriptModel<V extends Vocabulary> extends ModelOfOptions {
+export interface TypeScriptModel<V extends Vocabulary> extends Pick<SpecModelOptions, 'maxStates'> {
   readonly model: Specification<unknown, unknown, V>;
   readonly constants: Constants;
 }
@@ -34,9 +33,9 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   source: SpecificationSource<V>,
 ): Promise<Model<V>> {
   if (source.model !== undefined) {
-    const kinds = { model: 'object', constants: 'object', limit: 'number', name: 'string' } as const;
+    const kinds = { model: 'object', constants: 'object', maxStates: 'number', name: 'string' } as const;
     checkOptions<TypeScriptModel<V>>(source, kinds, 'openSpecification with "model"');
-    return modelOf(source.model, source.constants, { limit: source.limit });
+    return modelOf(source.model, source.constants, { limit: source.maxStates });
   }
   checkFileOptions(source, 'openSpecification');
   if (source.graph !== undefined && (source as EventsOption).events !== undefined)
@@ -47,10 +46,9 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   if ((source as Partial<EngineFiles>).spec === undefined)
     throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
   const { name, ...files }: SpecModelOptions = source;
-  const limit = eitherOption<SpecModelOptions, 'maxStates' | 'limit'>(source, 'maxStates', 'limit');
   // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
   const opened = await openEngine({ ...files, asked: true });
-  return whileOpening(files.expired, () => engineModel<V>(opened, { limit, name }));
+  return whileOpening(files.expired, () => engineModel<V>(opened, { limit: files.maxStates, name }));
 }
 
 /**
@@ -67,12 +65,12 @@ export async function resolveModel<V extends Vocabulary>(
     const present = Object.entries(settings).filter(([, value]) => value !== undefined);
     return openSpecification<V>({ ...toSpecOptions(model), ...Object.fromEntries(present) });
   }
-  const given = (['cfg', 'constant', 'library', 'events'] as const).find(
+  const given = (['cfg', 'constant', 'libraries', 'events'] as const).find(
     (name) => settings[name] !== undefined,
   );
   if (given !== undefined)
     rejectOptions(
-      `the model is already open: pass "${given === 'library' ? 'libraries' : given}" to openSpecification, or pass the path of the module here`,
+      `the model is already open: pass "${given}" to openSpecification, or pass the path of the module here`,
     );
   return model;
 }
@@ -87,8 +85,8 @@ export function toSpecOptions(model: FileReference | SpecModelOptions): SpecMode
 }
 
 /** The files and options with which {@link openSpecification} compiles a TLA+ module. */
-export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
-  /** The same as `limit`, under the name that `checkModel` has for it. */
+export interface SpecModelOptions extends EngineFiles {
+  /** The maximum number of states to enumerate (default 1,000,000). */
   readonly maxStates?: number | undefined;
   /** The model's name in reports. Default: the path of the module. */
   readonly name?: string | undefined;

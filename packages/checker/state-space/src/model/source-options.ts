@@ -1,5 +1,4 @@
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
-import { oneOf } from '../one-of.js';
 
 /**
  * The options of every function that opens a specification from files. They share one table, because the types let a
@@ -8,8 +7,6 @@ import { oneOf } from '../one-of.js';
 const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
   spec: 'path',
   cfg: 'path',
-  config: 'path',
-  library: 'paths',
   libraries: 'paths',
   constant: 'strings',
   events: 'strings',
@@ -18,12 +15,9 @@ const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
   log: 'path',
   variables: 'strings',
   name: 'string',
-  limit: 'number',
   keep: 'function',
   expired: 'function',
   asked: 'boolean',
-  tier: oneOf(['best', 'packed', 'values']),
-  operators: 'array',
 };
 
 /** @throws InputError `unknown-option`, `options` */

@@ -26,7 +26,7 @@ export function describeGrowth(
   const countDistinct = (list: readonly unknown[]): number =>
     new Set(list.map((value) => interner.identify(value).content)).size;
 
-  const limit = terms?.limit ?? '"limit"';
+  const limit = terms?.limit ?? '"maxStates"';
   let path = terms?.data ?? 'state';
   let values = [...views.keys()]
     .filter((state) => views[state] === commonest)

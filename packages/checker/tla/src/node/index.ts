@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export * from './deprecated.js';
 export * from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
 export { type FindModule, findModules, type ModuleFile, readModuleText, specFile } from './find-modules.js';

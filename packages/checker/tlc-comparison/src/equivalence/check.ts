@@ -77,7 +77,7 @@ const timedOut = 'the check timed out. Raise "timeoutMs", or use smaller constan
 async function compare(
   reference: Reference,
   program: Program<unknown, NativeEvent>,
-  { limit, expired }: ModelSettings,
+  { maxStates, expired }: ModelSettings,
   options: EquivalenceOptions,
 ): Promise<EquivalenceResult> {
   const { spec, compiled } = reference;
@@ -86,7 +86,7 @@ async function compare(
   waiveOutsideModel(checklist, reference);
 
   const runner = new ProgramRunner(program);
-  const search = new ProgramSearch(reference, runner, { limit, variants: options.variants });
+  const search = new ProgramSearch(reference, runner, { maxStates, variants: options.variants });
   const explored = {
     reference,
     runner,

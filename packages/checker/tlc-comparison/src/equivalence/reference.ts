@@ -54,18 +54,26 @@ export async function openReference(
   settings: ModelSettings,
   options: EquivalenceOptions,
 ): Promise<Reference> {
-  const { library, expired } = settings;
+  const { libraries, expired } = settings;
   const cfg = settings.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(settings.cfg);
   if (options.graph !== undefined && settings.constant?.length)
     rejectOptions('"constant" cannot change an exported graph: omit one of them');
-  const opened = await openModule(file, cfg, library, undefined, expired, settings.events, settings.constant);
+  const opened = await openModule(
+    file,
+    cfg,
+    libraries,
+    undefined,
+    expired,
+    settings.events,
+    settings.constant,
+  );
   // A program need not be symmetric, so every permutation of a state is compared.
   const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };
   const model = interruptible(expired, () => exploreModel(file, spec, settings, options));
   const exported =
     options.graph === undefined
       ? undefined
-      : await openSpecification({ graph: options.graph, spec: file, cfg, library, expired });
+      : await openSpecification({ graph: options.graph, spec: file, cfg, libraries, expired });
   return interruptible(expired, () => {
     const tlc = exported && compareWithTlc(exported.graph(), withExportLabels(spec, model.compiled));
     const { labels, unenumerated } = eventLabelsOfNext(spec, model.compiled.graph);
@@ -85,7 +93,7 @@ function exploreModel(
   settings: ModelSettings,
   { refines = [], hiddenVariables: hidden = [], mode }: EquivalenceOptions,
 ): Pick<Reference, 'engine' | 'compiled' | 'graph'> {
-  const { limit = 1_000_000 } = settings;
+  const { maxStates: limit = 1_000_000 } = settings;
   const { modules, root, config } = spec;
   const { engine, lowered, instances } = compileWithRefinements(
     { modules, root, config, labels: true },
@@ -95,7 +103,8 @@ function exploreModel(
   );
   checkHiddenVariables(hidden, engine.variables);
   const compiled = evaluateChecks({ engine, lowered, spec }, () => {
-    if (settings.limit === undefined) assertBounded({ engine, lowered, spec, config, file, asked: false });
+    if (settings.maxStates === undefined)
+      assertBounded({ engine, lowered, spec, config, file, asked: false });
     return exploreCompiled(engine, { expected: 0, limit, operators: [], domain: () => [], instances });
   });
   if (compiled.expanded < compiled.graph.size) throw stateLimitError(file, limit);

@@ -43,7 +43,7 @@ export class ProgramSearch {
   constructor(
     reference: Reference,
     runner: ProgramRunner,
-    { limit, variants }: Pick<EquivalenceOptions, 'limit' | 'variants'>,
+    { maxStates, variants }: Pick<EquivalenceOptions, 'maxStates' | 'variants'>,
   ) {
     this.#reference = reference;
     this.#runner = runner;
@@ -51,7 +51,7 @@ export class ProgramSearch {
     this.found = new ProgramStates({
       modelStates: reference.graph.size,
       events: reference.events.length,
-      limit,
+      limit: maxStates,
       variants,
       viewOf: (state) => ('node' in state ? state.node : this.index.find(state)),
     });

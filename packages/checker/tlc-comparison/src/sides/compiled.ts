@@ -30,8 +30,6 @@ export interface ExploreCompiledOptions {
   readonly operators: readonly Signature[];
   /** Returns the elements of a constant set that a parameter ranges over. */
   readonly domain: (constant: string) => readonly TlaValue[];
-  /** @deprecated Has no effect: the variables that an operator reads are detected automatically. */
-  readonly mentions?: (operator: string) => readonly number[];
   /** The maximum number of states to explore. Default: about three times `expected`. */
   readonly limit?: number;
   /** The operators to evaluate, with explicit argument tuples. Needed for parameters that do not range over constants. */
@@ -54,8 +52,6 @@ export function exploreCompiled(engine: Engine, options: ExploreCompiledOptions)
       domain: 'function',
       find: 'function',
       instances: 'function',
-      // oxlint-disable-next-line typescript/no-deprecated -- still accepted
-      mentions: 'function',
       limit: 'number',
       onProgress: 'function',
     },

@@ -1,4 +1,4 @@
-import { headerCheckOf, interruptible, limitError, onDemandOf } from '@synod/state-space/internal';
+import { interruptible, limitError, onDemandOf } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceOf } from '../events.js';
 import { orderWarnings } from '../order.js';
@@ -107,7 +107,7 @@ export class CausalValidator implements StreamValidator {
     const { log, model, options } = this.#request;
     if (!canStream(model)) return undefined;
     const { space } = onDemandOf(model) ?? model;
-    headerCheckOf(model)?.(log);
+    model.checkHeader?.(log);
     assertSameSpec(log, space);
     const matcher = new BlockMatcher({ ...log.header, order: 'total' }, space, options);
     matcher.isLong = this.#logs.length > maxKeptEvents;

@@ -1,7 +1,6 @@
 import { limitError } from '@synod/state-space/core/internal';
 import {
   type Deadline,
-  headerCheckOf,
   interruptible,
   isolatesRuns,
   type Model,
@@ -277,7 +276,7 @@ export class InstanceValidator {
     )
       return undefined;
     return interruptible(this.#options.expired, () => {
-      headerCheckOf(model)?.({ header: this.#header });
+      model.checkHeader?.({ header: this.#header });
       const { space } = this.#target();
       assertSameSpec({ header: this.#header }, space);
       return new SharedSearch(this.#header, space, this.#options);

@@ -137,8 +137,6 @@ export function concludeTrace(
   const reason = reasons[verdict];
   return {
     ...match,
-    // oxlint-disable-next-line typescript/no-deprecated -- every report passes through here to get the old name too
-    ...(match.skippedLines === undefined ? {} : { leftOut: match.skippedLines }),
     verdict: reportedVerdicts[verdict],
     ...(reason === undefined ? {} : { reason }),
     ...(problems.length === 0 ? {} : { invariants: problems }),

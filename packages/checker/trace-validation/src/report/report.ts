@@ -30,8 +30,6 @@ export interface TraceReport {
   readonly warnings: readonly string[];
   /** Skipped lines that may have been meant as events. The verdict does not cover them. */
   readonly skippedLines?: readonly SkippedLines[];
-  /** @deprecated Renamed to `skippedLines`. */
-  readonly leftOut?: readonly SkippedLines[];
   /** For a log that was read with a mapping, what became of its records. */
   readonly records?: RecordCounts;
   /** For a partitioned log, that of the first instance in `instances.reports`. */

@@ -1,6 +1,5 @@
 import { type DenyOption } from '@synod/checklist/internal';
 import {
-  headerCheckOf,
   interruptible,
   isCompiledModel,
   type Model,
@@ -66,7 +65,7 @@ export function validateAgainstSpace(
   { advice, ...part }: RunPart & { readonly advice?: BoundAdvice } = {},
 ): ModelValidation {
   const { space, guards, constants } = model;
-  const warnings = [...(headerCheckOf(model)?.(trace) ?? [])];
+  const warnings = [...(model.checkHeader?.(trace) ?? [])];
   const search = searchOptionsOf(options);
   const run: Run = { ...part, trace, space, progress: {} };
   const result = namingSlowFormula(space, () =>
@@ -263,7 +262,7 @@ export function validateAgainstModel(
   const { constants } = model;
   return validateAgainstSpace(
     trace,
-    { space, guards, constants, checkHeader: headerCheckOf(model) },
+    { space, guards, constants, checkHeader: model.checkHeader },
     options,
     part,
   );

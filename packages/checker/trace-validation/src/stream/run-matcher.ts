@@ -1,6 +1,5 @@
 import {
   type Deadline,
-  headerCheckOf,
   interruptible,
   type Model,
   memoize,
@@ -172,7 +171,7 @@ export class RunMatcher {
   #open(model: Model<Vocabulary>): BlockFailure | undefined {
     const { log, options, createArchive, files, showsStates } = this.request;
     const { space } = onDemandOf(model) ?? model;
-    headerCheckOf(model)?.(log);
+    model.checkHeader?.(log);
     assertSameSpec(log, space);
     this.#prefersWhole = showsStates === true || sharesStates(model);
     this.#matcher = new BlockMatcher(log.header, space, options);

@@ -17,7 +17,7 @@ export interface TlcModel {
   /** The `NAME=VALUE` texts that edit the cfg file. */
   readonly constant?: readonly string[] | undefined;
   /** Additional directories and archives to search for modules. */
-  readonly library?: readonly string[] | undefined;
+  readonly libraries?: readonly string[] | undefined;
   /** The name of the specification in messages (default: the module name). */
   readonly spec?: string;
   /** See `SpaceChecks`. */
@@ -49,7 +49,7 @@ export async function readTlcModel({
   module,
   cfg,
   constant,
-  library,
+  libraries,
   spec,
   constants,
   impliedActions,
@@ -58,7 +58,7 @@ export async function readTlcModel({
 }: TlcModel & { readonly timeout?: number | undefined }): Promise<ParsedModel> {
   const cfgText = readConfigText(cfg);
   const { modules, texts } = await loadSpecification(join(dir, `${module}.tla`), {
-    libraries: library,
+    libraries,
     searchForRoot: true,
     deadline: timeout && performance.now() + timeout * 1000,
   }).catch((error: unknown) => {

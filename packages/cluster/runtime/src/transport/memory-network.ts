@@ -8,7 +8,7 @@ import { handleRequest, notReady, type RequestContext } from './handle-request.j
 import { defaultLimits, type Limits } from './limits.js';
 import type { Log } from './logging.js';
 import { createByteSender, createSender, type PeerChannel } from './sender.js';
-import { type FullStatistics, newCounters } from './statistics.js';
+import { newCounters, type Statistics } from './statistics.js';
 import {
   type ByteChannel,
   type Envelope,
@@ -20,7 +20,7 @@ import { decodeFrame, encodeFrame, headerLength } from './wire/codec.js';
 
 export interface MemoryTransport extends Transport {
   readonly channel: ByteChannel;
-  readonly statistics: FullStatistics;
+  readonly statistics: Statistics;
   next?(members: NextMembers): MemoryTransport;
 }
 

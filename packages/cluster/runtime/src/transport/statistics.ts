@@ -38,9 +38,6 @@ const refusalReasons = [
   'certificate',
 ] as const;
 
-/** Reasons that were added later. Custom transports written for earlier releases do not count them. */
-type OptionalReason = 'tls' | 'certificate';
-
 /** The counters of a transport. They only increase. */
 export interface Statistics {
   /** Envelopes handed to the operating system, including those to the node itself. */
@@ -49,9 +46,7 @@ export interface Statistics {
   readonly received: number;
   readonly dropped: Readonly<Record<DropReason, number>>;
   /** Connections that this node rejected, incoming and outgoing. */
-  readonly refused: Readonly<
-    Record<Exclude<RefusalReason, OptionalReason>, number> & Partial<Record<OptionalReason, number>>
-  >;
+  readonly refused: Readonly<Record<RefusalReason, number>>;
   /** Outgoing connections that another node rejected. */
   readonly refusedByOthers: number;
   /** Connections to other nodes that were re-established. */
@@ -62,16 +57,11 @@ export interface Statistics {
   readonly requests: number;
 }
 
-/** The counters of Synod's own transports, which count every refusal reason. */
-export interface FullStatistics extends Statistics {
-  readonly refused: Readonly<Record<RefusalReason, number>>;
-}
-
 /** The same counters, mutable. */
 export type Counters = {
   -readonly [name in keyof Statistics]: Statistics[name] extends number
     ? number
-    : { -readonly [reason in keyof Statistics[name]]-?: number };
+    : { -readonly [reason in keyof Statistics[name]]: number };
 };
 
 export function newCounters(): Counters {

@@ -46,8 +46,6 @@ export interface ServiceClient<Command = unknown, Result = unknown, Query = unkn
    * @param signal ends the iteration
    */
   subscribe(query: () => Query, signal?: AbortSignal): AsyncIterableIterator<Reply>;
-  /** @deprecated Use `subscribe`. */
-  follow(query: () => Query, signal?: AbortSignal): AsyncIterableIterator<Reply>;
   /** The status of the connected member. */
   status(): Promise<ServiceStatus>;
   /**
@@ -181,8 +179,6 @@ export function createServiceClient<Command, Result, Query, Reply>(
       const stopSignal = signal === undefined ? shutdown.signal : AbortSignal.any([shutdown.signal, signal]);
       return subscribe(currentCluster(), query, stopSignal) as AsyncIterableIterator<Reply>;
     },
-    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    follow: (query, signal) => client.subscribe(query, signal),
     status: () => runQuery('status') as Promise<ServiceStatus>,
     async openSession(ttl) {
       if (shutdown.signal.aborted) throw clientClosedError();

@@ -89,8 +89,7 @@ export function isNewCluster(error: unknown): boolean {
  * rejection is a result like any other, so its code must be identical on all members. Its message may change.
  */
 export class CommandRejectedError extends Error {
-  /** The class's former name, kept because callers may compare `error.name` with it. */
-  override readonly name = 'Refusal';
+  override readonly name = 'CommandRejectedError';
   readonly code: string;
 
   constructor(code: string, message: string) {

@@ -63,10 +63,6 @@ export interface ReplicateOptions
   readonly sessionRetentionMs?: number;
   /** The maximum number of watches that clients have open on this member (default 200000). */
   readonly maxWatches?: number | undefined;
-  /** @deprecated Use `gauges`. */
-  readonly figures?: () => Gauges;
-  /** @deprecated Use `sessionRetentionMs`. */
-  readonly remember?: number;
 }
 
 /** The log's `snapshotOnStop` is a function. */
@@ -77,7 +73,7 @@ const logOptionNames = namesOf<Pick<ReplicateOptions, SharedName>>()(
   'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log',
 );
 const serviceOptionNames = namesOf<Omit<ReplicateOptions, SharedName>>()(
-  'program timeout http gauges check stopOnError compareEvery snapshotOnStop startFrom checkReplay sessionRetentionMs maxWatches figures remember',
+  'program timeout http gauges check stopOnError compareEvery snapshotOnStop startFrom checkReplay sessionRetentionMs maxWatches',
 );
 
 /** Validates the options and extracts the log options. @throws RuntimeError `unknown-option` or `bad-option` */
@@ -110,15 +106,4 @@ export interface ServiceEvents {
   ended: [session: number];
   /** Replicas have diverged, or have returned different results. */
   different: [divergence: Divergence];
-}
-
-/** Translates the deprecated option names. If an option is given under both names, the new one wins. */
-export function withCurrentOptionNames(options: ReplicateOptions): ReplicateOptions {
-  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-  const { figures, remember, gauges = figures, sessionRetentionMs = remember, ...rest } = options;
-  return {
-    ...rest,
-    ...(gauges && { gauges }),
-    ...(sessionRetentionMs !== undefined && { sessionRetentionMs }),
-  };
 }

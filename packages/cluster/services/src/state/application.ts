@@ -126,10 +126,6 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * @returns a function that unsubscribes
    */
   subscribe?(query: Query, send: (event: Reply) => boolean, end?: () => void): () => void;
-  /** @deprecated Use `subscribe`. If both are defined, this one is called. */
-  follow?(query: Query, send: (event: Reply) => boolean, end?: () => void): () => void;
-  /** @deprecated Use `allowedWhenDiskFull`. If both are defined, this one is called. */
-  needsNoRoom?(command: Command, context?: CommandContext): boolean;
 }
 
 /**
@@ -165,6 +161,9 @@ export function createApplication(create: () => StateMachine): StateMachine {
       'bad-option',
       `The state machine factory must return { apply, query, snapshot, restore }, got ${formatValue(application)}.`,
     );
+  // If the method were ignored, this member would reject commands that the others execute.
+  if ('needsNoRoom' in application)
+    throw new RuntimeError('bad-option', 'Rename the method "needsNoRoom" to "allowedWhenDiskFull".');
   const { machineVersion = firstVersion } = application;
   if (!Number.isInteger(machineVersion) || machineVersion < firstVersion || machineVersion > maxVersion)
     throw new RuntimeError(
@@ -172,19 +171,4 @@ export function createApplication(create: () => StateMachine): StateMachine {
       `"machineVersion" must be an integer from ${firstVersion} to ${maxVersion}, got ${formatValue(machineVersion)}.`,
     );
   return application;
-}
-
-/**
- * Returns the optional methods that have a deprecated alias, bound to `machine`. The deprecated name takes precedence: an
- * existing state machine may use the new name for something else, or wrap the store and override only the old name.
- */
-export function optionalMethods(
-  machine: StateMachine,
-): Pick<StateMachine, 'subscribe' | 'allowedWhenDiskFull'> {
-  /* oxlint-disable typescript/no-deprecated */
-  const subscribe = machine.follow?.bind(machine) ?? machine.subscribe?.bind(machine);
-  const allowedWhenDiskFull =
-    machine.needsNoRoom?.bind(machine) ?? machine.allowedWhenDiskFull?.bind(machine);
-  /* oxlint-enable typescript/no-deprecated */
-  return { ...(subscribe && { subscribe }), ...(allowedWhenDiskFull && { allowedWhenDiskFull }) };
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { encodeData } from '../protocol/data.js';
 import { deepCopy } from '../util/deep-copy.js';
 import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
-import { firstVersion, optionalMethods } from './application.js';
+import { firstVersion } from './application.js';
 import { attempt, capture } from './completion.js';
 import type { DigestFailureListener } from './equality.js';
 import { quotaPolicy, quotaPolicyOf, type WithQuota } from './quota.js';
@@ -139,7 +139,10 @@ function repeatedMethods(
 /** The read-only methods, which are not replayed. */
 function readOnlyMethods(application: StateMachine): Partial<StateMachine> & WithQuota {
   return {
-    ...optionalMethods(application),
+    ...(application.subscribe && { subscribe: application.subscribe.bind(application) }),
+    ...(application.allowedWhenDiskFull && {
+      allowedWhenDiskFull: application.allowedWhenDiskFull.bind(application),
+    }),
     ...(application.machineVersion !== undefined && { machineVersion: application.machineVersion }),
     [quotaPolicy]: quotaPolicyOf(application),
     ...(typeof application.digestSnapshot === 'function' && {

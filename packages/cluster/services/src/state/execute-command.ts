@@ -2,7 +2,7 @@ import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
 import { CommandRejectedError } from '../protocol/errors.js';
 import { maxResultBytes, resultSizeProblem } from '../protocol/messages.js';
 import { type Result, toRejection, unsendableResult } from '../protocol/results.js';
-import { type CommandContext, catchRejection, optionalMethods, type StateMachine } from './application.js';
+import { type CommandContext, catchRejection, type StateMachine } from './application.js';
 import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
 
 export interface ErrorPolicy {
@@ -33,7 +33,7 @@ export function executeCommand(
     // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
     // members.
     const decoded = decodeData(Buffer.from(command));
-    const isAllowed = !isLowDisk || optionalMethods(application).allowedWhenDiskFull?.(decoded, context);
+    const isAllowed = !isLowDisk || application.allowedWhenDiskFull?.(decoded, context);
     if (catchRejection(isAllowed) !== true) throw lowDiskRejection();
     hasStarted = true;
     const answer = catchRejection(application.apply(decoded, context));

@@ -4,7 +4,7 @@ import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { type Outcome, rejectionIn } from '../protocol/results.js';
 import type { ExtendedQueryContext, QueryContext, StateMachine } from './application.js';
-import { catchRejection, optionalMethods } from './application.js';
+import { catchRejection } from './application.js';
 import { ApplyFailedError, upgradeAdvice } from './apply-failure.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
 import { type OwnDigest, ownDigestOf } from './equality.js';
@@ -338,7 +338,7 @@ function createSubscribers(
 } {
   // Such a subscriber would miss events without knowing it.
   const sendErrors: unknown[] = [];
-  const { subscribe } = optionalMethods(application);
+  const subscribe = application.subscribe?.bind(application);
   const subscribers = new Set<() => void>();
   return {
     subscribe(query, send, end) {

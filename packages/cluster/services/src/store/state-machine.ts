@@ -60,8 +60,6 @@ export function storeV2(): StateMachine<CommandV2, ResultV2, QueryV2, ReplyV2> {
       });
     },
     allowedWhenDiskFull,
-    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    needsNoRoom: allowedWhenDiskFull,
     [quotaPolicy]: createQuotaPolicy(() => guarded.state),
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
@@ -69,8 +67,6 @@ export function storeV2(): StateMachine<CommandV2, ResultV2, QueryV2, ReplyV2> {
         ? (guarded.state as never)
         : runQuery(guarded.state, parseObject(query, 'The query'), context),
     subscribe,
-    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    follow: subscribe,
     snapshot: () => takeSnapshot(guarded.state),
     async restore(chunks) {
       guarded.replace(await readSnapshot(chunks));

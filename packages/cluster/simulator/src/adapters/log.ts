@@ -261,7 +261,7 @@ function startMember(
   wal: readonly LogRecord[] = [],
 ): Member {
   // A ballot can start on the first tick, and its leader never steps down.
-  const timing = { patience: { least: 1, most: Number.MAX_SAFE_INTEGER }, resend: 1 };
+  const timing = { electionTimeout: { min: 1, max: Number.MAX_SAFE_INTEGER }, resend: 1 };
   const { replica } = open({ id, cluster, life: 1, timing }, { records: wal });
   return { id, cluster, open, wal, inputs: [], replica };
 }

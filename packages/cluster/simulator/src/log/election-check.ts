@@ -1,4 +1,4 @@
-import type { ReplicaTiming } from '@synod/replica';
+import type { ReplicaTiming } from './timing.js';
 import type { LogWorld } from './world.js';
 
 /** The timing of a run after its faults have stopped. */

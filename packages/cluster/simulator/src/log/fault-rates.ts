@@ -1,6 +1,7 @@
-import type { LogMessage, ReplicaLimits, ReplicaTiming } from '@synod/replica';
+import type { LogMessage, ReplicaLimits } from '@synod/replica';
 import { drawFaultRates, type FaultRates, type Faults } from '../simulation/fault-rates.js';
 import type { Random } from '../simulation/random.js';
+import type { ReplicaTiming } from './timing.js';
 
 /** The tick interval in production. */
 export const productionTickMs = 50;

@@ -6,7 +6,6 @@ import type {
   LogStep,
   Replica,
   ReplicaLimits,
-  ReplicaTiming,
 } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import { Disk } from '../simulation/disk.js';
@@ -16,6 +15,7 @@ import type { LogChecker } from './checker.js';
 import { checkDurability, newTracedVotes, recordAction, untracedActions } from './durability.js';
 import type { Packet } from './network.js';
 import type { LogSnapshot, MachineState } from './run.js';
+import { type ReplicaTiming, toTimingOptions } from './timing.js';
 
 /** The services that the simulation provides to a node. */
 interface LogNodeEnvironment {
@@ -71,7 +71,7 @@ export class LogNode extends SimulatedNode {
   }
 
   step(...inputs: readonly LogInput[]): void {
-    const { asksToTakePartInLog: requiresVoter } = this.env.protocol;
+    const { requiresLogVoter: requiresVoter } = this.env.protocol;
     if (!this.takesPart && inputs.some(requiresVoter)) return;
     this.apply(this.replica.step(...inputs));
     this.drainLoopback();
@@ -238,7 +238,7 @@ export class LogNode extends SimulatedNode {
     this.durable = 0;
     this.program = { slot: 0, index: 0 };
     const { replica, start } = protocol.openReplica(
-      { id, cluster, life: this.incarnation, timing, limits },
+      { id, cluster, life: this.incarnation, timing: toTimingOptions(timing), limits },
       { snapshot, records, traced: tracedSlot, tracedBase: this.tracedVotes.base },
     );
     this.replica = replica;

@@ -1,7 +1,8 @@
-import type { LogAction, ReplicaLimits, ReplicaTiming } from '@synod/replica';
+import type { LogAction, ReplicaLimits } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import type { MessageName } from '../paxos/run.js';
 import type { MachineMove } from '../simulation/node.js';
+import type { ReplicaTiming } from './timing.js';
 
 /**
  * Identifies an in-flight message by its content. If several match, `nth` is the zero-based index among them, oldest

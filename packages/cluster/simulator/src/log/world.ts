@@ -1,4 +1,4 @@
-import type { LogInput, ReplicaLimits, ReplicaTiming } from '@synod/replica';
+import type { LogInput, ReplicaLimits } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import { validateOptions } from '../errors.js';
 import { type LogProtocol, productionLogProtocol } from '../simulation/protocols.js';
@@ -6,6 +6,7 @@ import { LogChecker } from './checker.js';
 import { type InFlightPacket, type LogNetwork, newLogNetwork } from './network.js';
 import { LogNode } from './node.js';
 import { type LogMove, type LogRun, type LogSchedule, type MachineState } from './run.js';
+import type { ReplicaTiming } from './timing.js';
 
 export interface LogWorldOptions {
   readonly timing?: Partial<ReplicaTiming> | undefined;

@@ -84,7 +84,7 @@ export class PaxosNode extends SimulatedNode {
 
   /** Writes the header of a new WAL. */
   private initWal(): void {
-    this.disk.write(() => this.protocol.encodeHead(this.cluster.name, this.id));
+    this.disk.write(() => this.protocol.encodeLedgerHeader(this.cluster.name, this.id));
     this.disk.sync();
   }
 
@@ -102,7 +102,7 @@ export class PaxosNode extends SimulatedNode {
   }
 
   step(input: Input): void {
-    const isVoterInput = this.protocol.asksToTakePart ?? requiresVoter;
+    const isVoterInput = this.protocol.requiresVoter ?? requiresVoter;
     if (!this.takesPart && isVoterInput(input)) return;
     const { state, effects } = this.role.step(this.state, input);
     this.state = state;
@@ -179,7 +179,7 @@ export class PaxosNode extends SimulatedNode {
     if (contents.rest === 'damaged')
       throw new Error(`its write-ahead log is corrupt: ${contents.reason ?? ''}`);
     this.disk.replace(
-      contents.rest === 'torn' ? this.protocol.mendLedger(bytes, contents) : bytes,
+      contents.rest === 'torn' ? this.protocol.truncateTornTail(bytes, contents) : bytes,
       this.protocol.replaceSteps ?? replaceSteps,
     );
     return recordsOf(contents);

@@ -1,4 +1,4 @@
-import { defaultReplicaLimits, defaultReplicaTiming } from '@synod/replica';
+import { defaultReplicaLimits } from '@synod/replica';
 import { ScheduleError } from '../errors.js';
 import type { LogMove, LogSchedule } from '../log/run.js';
 import type { FieldReader } from './field-reader.js';
@@ -36,7 +36,7 @@ export function readLogSchedule(text: string): LogSchedule {
 
 function readTiming(fields: FieldReader): LogSchedule['timing'] {
   // In the file format, `patience` is the range of the election timeout.
-  const rest = Object.keys(defaultReplicaTiming).filter((name) => name !== 'patience');
+  const rest = ['heartbeat', 'resend', 'outcome'];
   return {
     ...readIntegers(fields, [...rest, 'startup'], 1),
     ...(fields.has('patience') && {

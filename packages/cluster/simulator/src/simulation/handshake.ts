@@ -34,9 +34,9 @@ export interface Handshake {
 export function newHandshake(
   id: NodeId,
   cluster: Cluster,
-  protocol: Pick<Protocol, 'acquaintance'>,
+  protocol: Pick<Protocol, 'identityHandshake'>,
 ): Handshake {
-  const { acquaintance: createMachine = identityHandshake } = protocol;
+  const { identityHandshake: createMachine = identityHandshake } = protocol;
   const machine = createMachine(id, cluster);
   const peers = new Set([...cluster.acceptors, ...cluster.proposers].filter((peer) => peer !== id));
   let walGeneration = 1;

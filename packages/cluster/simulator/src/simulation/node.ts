@@ -42,7 +42,7 @@ export abstract class SimulatedNode {
   protected handshake: Handshake | undefined;
   private readonly newHandshake: () => Handshake;
 
-  constructor(id: NodeId, cluster: Cluster, protocol: Pick<Protocol, 'acquaintance'>) {
+  constructor(id: NodeId, cluster: Cluster, protocol: Pick<Protocol, 'identityHandshake'>) {
     this.id = id;
     this.newHandshake = () => newHandshake(id, cluster, protocol);
   }

@@ -22,18 +22,18 @@ export interface Protocol {
   readonly effectQueue: typeof effectQueue;
   readonly missingActions: typeof missingActions;
   /** Encodes the WAL header. */
-  readonly encodeHead: typeof encodeLedgerHeader;
+  readonly encodeLedgerHeader: typeof encodeLedgerHeader;
   readonly encodeEntry: typeof encodeEntry;
   /** Decodes a WAL. */
   readonly readLedger: typeof readLedger;
   /** Truncates a torn tail. */
-  readonly mendLedger: typeof truncateTornTail;
+  readonly truncateTornTail: typeof truncateTornTail;
   /** The file operations with which a node rewrites its WAL at startup. Default: the production ones. */
   readonly replaceSteps?: typeof replaceSteps;
   /** The identity handshake. Default: the production implementation. */
-  readonly acquaintance?: typeof identityHandshake;
+  readonly identityHandshake?: typeof identityHandshake;
   /** Whether only a voter may handle an input. Default: the production implementation. */
-  readonly asksToTakePart?: typeof requiresVoter;
+  readonly requiresVoter?: typeof requiresVoter;
 }
 
 /** The production implementation, from `@synod/roles`. */
@@ -41,13 +41,13 @@ export const productionProtocol: Protocol = {
   node,
   effectQueue,
   missingActions,
-  encodeHead: encodeLedgerHeader,
+  encodeLedgerHeader,
   encodeEntry,
   readLedger,
-  mendLedger: truncateTornTail,
+  truncateTornTail,
   replaceSteps,
-  acquaintance: identityHandshake,
-  asksToTakePart: requiresVoter,
+  identityHandshake,
+  requiresVoter,
 };
 
 /** The result of decoding a WAL. */
@@ -64,19 +64,19 @@ type WalContents = {
 export interface LogProtocol {
   readonly openReplica: typeof openReplica;
   /** Whether only a voter may handle an input. */
-  readonly asksToTakePartInLog: typeof requiresLogVoter;
+  readonly requiresLogVoter: typeof requiresLogVoter;
   readonly encodeRecord: (record: LogRecord) => Uint8Array;
   readonly readRecords: (bytes: Uint8Array) => WalContents;
   /** The file operations with which a node rewrites its WAL at startup. */
   readonly replaceSteps: readonly ReplaceStep[];
   /** The identity handshake. Default: the production implementation. */
-  readonly acquaintance?: typeof identityHandshake;
+  readonly identityHandshake?: typeof identityHandshake;
 }
 
 /** The production implementation of the replicated log: the replica and the encoding of its records. */
 export const productionLogProtocol: LogProtocol = {
   openReplica,
-  asksToTakePartInLog: requiresLogVoter,
+  requiresLogVoter,
   encodeRecord: (record) => frame(encodeRecord(record)),
   readRecords(bytes) {
     const written = lengthWithoutTrailingZeros(bytes);

@@ -210,7 +210,7 @@ describe('a node that returns with an empty disk', () => {
   });
 
   it('violates agreement if it does vote', () => {
-    const { violations } = play({ asksToTakePartInLog: () => false }).world.journal;
+    const { violations } = play({ requiresLogVoter: () => false }).world.journal;
     expect(violations.map(({ type }) => type)).toContain('agreement');
   });
 });

@@ -48,11 +48,11 @@ export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
 
 /** @throws InputError if the model cannot be read */
 export async function openTlcChecks(
-  { dir, module, cfg, constant, library, constants, impliedActions }: TlcModel,
+  { dir, module, cfg, constant, libraries, constants, impliedActions }: TlcModel,
   search: SearchOptions,
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
-  const opened = await openModule(spec, cfg, library, undefined, search.expired, undefined, constant);
+  const opened = await openModule(spec, cfg, libraries, undefined, search.expired, undefined, constant);
   const { modules, config, events } = opened;
   const { ignoredConjuncts } = opened.formulas;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
@@ -60,7 +60,7 @@ export async function openTlcChecks(
     const model =
       config && constants?.size
         ? modulesModel(modules, module, withConstants(config, constants))
-        : await openSpecification({ spec, cfg, constant, library, expired: search.expired });
+        : await openSpecification({ spec, cfg, constant, libraries, expired: search.expired });
     const { checks }: ExtendedSpace = model.space;
     if (checks !== undefined) checks.impliedActions = impliedActions;
     return model;

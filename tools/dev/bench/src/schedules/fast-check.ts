@@ -16,7 +16,7 @@ export async function searchWithFastCheck(
   seed: number,
   numRuns: number,
 ): Promise<number | undefined> {
-  const settings = { cfg: undefined, library: undefined, limit: undefined, expired: undefined };
+  const settings = { cfg: undefined, libraries: undefined, maxStates: undefined, expired: undefined };
   const validator = await openValidator('Paxos', { constants }, settings);
   const property = fc.property(fc.scheduler(), faultPercent, draws, async (scheduler, percent, stream) => {
     const below = (bound: number): number => (stream.next().value as number) % bound;

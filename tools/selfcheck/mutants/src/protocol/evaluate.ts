@@ -43,7 +43,7 @@ export async function evaluateBug(
     return { trial: await runServiceCheck(await loadServices(bug, scratch), scenario.check) };
   if (scenario.log === true) {
     const { openReplica, requiresLogVoter } = await loadReplica(bug, scratch);
-    const protocol = { ...productionLogProtocol, openReplica, asksToTakePartInLog: requiresLogVoter };
+    const protocol = { ...productionLogProtocol, openReplica, requiresLogVoter: requiresLogVoter };
     return { trial: testLog(protocol, scenario, limits) };
   }
   const roles = await loadRoles(bug, scratch);

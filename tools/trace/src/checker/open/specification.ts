@@ -41,9 +41,9 @@ export function catalogueOf(
 }
 
 export function selectionOf(options: SpecificationOptions): SpecificationSelection {
-  const { model, graph, spec, constant, library, events, tlcOutput } = options;
+  const { model, graph, spec, constant, library: libraries, events, tlcOutput } = options;
   const variables = options.variables?.split(',').map((name) => name.trim());
-  return { model, graph, spec, cfg: cfgOf(options), constant, library, events, tlcOutput, variables };
+  return { model, graph, spec, cfg: cfgOf(options), constant, libraries, events, tlcOutput, variables };
 }
 
 /**

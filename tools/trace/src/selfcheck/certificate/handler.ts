@@ -126,7 +126,7 @@ async function certifyCompiledSpec(
   report: (activity: string) => void,
 ): Promise<GraphCertificate> {
   const file = (extension: string): string => join(folderOf(project, entry), `${entry.name}.${extension}`);
-  const { engine } = await openEngine({ spec: file('tla'), config: file('cfg') });
+  const { engine } = await openEngine({ spec: file('tla'), cfg: file('cfg') });
   return certifyEngine(engine, {
     limit: stateLimit(expected),
     onProgress: (count) => report(`exploring the compiled specification: ${count} states`),

@@ -209,7 +209,6 @@ const execution = z.strictObject({
   matched: z.int().nonnegative(),
   warnings: z.array(z.string()),
   skippedLines,
-  leftOut: skippedLines,
   records: recordCounts.optional(),
   divergence,
   instances: instances.optional(),

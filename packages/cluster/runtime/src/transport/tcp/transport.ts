@@ -7,7 +7,7 @@ import { createByteChannel, onDisconnect } from '../byte-channel.js';
 import { connectionLimiter } from '../connection-limiter.js';
 import { notReady } from '../handle-request.js';
 import { createByteSender, createSender } from '../sender.js';
-import { type Counters, type FullStatistics, newCounters } from '../statistics.js';
+import { type Counters, newCounters, type Statistics } from '../statistics.js';
 import { tlsServer } from '../tls/server.js';
 import {
   type ByteChannel,
@@ -21,7 +21,7 @@ import { createInbound, type Inbound } from './inbound.js';
 import { createPeer, type Peer } from './peer.js';
 
 export interface TcpTransport extends Transport {
-  readonly statistics: FullStatistics;
+  readonly statistics: Statistics;
   readonly channel: ByteChannel;
   /** The address that the node listens on. After `start`, it has the actual port. */
   readonly address: Address;

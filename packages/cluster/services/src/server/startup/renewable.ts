@@ -23,8 +23,6 @@ const methods = {
   ended: true,
   renumber: true,
   subscribe: true,
-  follow: true,
-  needsNoRoom: true,
 } satisfies Record<Exclude<keyof StateMachine, 'machineVersion'> | 'migrate', true>;
 
 /** @param create receives a signal that is aborted when its instance is replaced, or has failed */

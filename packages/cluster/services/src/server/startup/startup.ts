@@ -241,12 +241,6 @@ export class Startup {
       state.index = evidence.latest;
     } catch (error) {
       if (!hasCode(error, 'not-restored') && !hasCode(error, 'apply-failed')) throw error;
-      // Such a program was written for 1.0.0, in which `readStale` saw the initial state at first.
-      if ((error as Error).cause instanceof ReferenceError)
-        state.index = await rebuilder.restore(0).then(
-          () => 0,
-          () => undefined,
-        );
     }
     onReadable();
     await sleep(setupMs);

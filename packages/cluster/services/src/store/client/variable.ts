@@ -23,8 +23,7 @@ export interface Variable {
 }
 
 export function createVariable(store: Pick<KeyValueClient, 'get' | 'put' | 'txn'>, name: string): Variable {
-  // Numbers are accepted as names for compatibility.
-  if (typeof name !== 'number') checkName(name, 'a variable');
+  checkName(name, 'a variable');
   const key = `var/${name}`;
   const decidedKey = `decided/${name}`;
   const readString = async (from: string): Promise<string | undefined> =>

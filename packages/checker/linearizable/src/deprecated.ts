@@ -1,6 +1,0 @@
-// Exports of earlier releases, kept for compatibility.
-
-export {
-  /** @deprecated Renamed to `checkLinearizability`. */
-  checkLinearizability as judge,
-} from './check.js';

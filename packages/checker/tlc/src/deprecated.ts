@@ -1,6 +1,0 @@
-// Exports of earlier releases, kept for compatibility.
-
-export {
-  /** @deprecated Renamed to `cacheDirectory`. */
-  cacheDirectory as cacheFolder,
-} from './environment.js';

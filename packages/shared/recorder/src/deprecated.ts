@@ -1,6 +1,0 @@
-// Exports of earlier releases, kept for compatibility.
-
-export {
-  /** @deprecated Renamed to `ResumedTrace`. */
-  type ResumedTrace as Resumed,
-} from './resume-trace.js';
