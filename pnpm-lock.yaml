@@ -325,6 +325,9 @@ importers:
       '@synod/options':
         specifier: workspace:*
         version: link:../../shared/options
+      '@synod/text':
+        specifier: workspace:*
+        version: link:../../shared/text
 
   packages/checker/liveness:
     dependencies:
@@ -414,6 +417,9 @@ importers:
       '@synod/options':
         specifier: workspace:*
         version: link:../../shared/options
+      '@synod/text':
+        specifier: workspace:*
+        version: link:../../shared/text
       fastest-levenshtein:
         specifier: 1.0.16
         version: 1.0.16
@@ -549,6 +555,9 @@ importers:
       '@synod/roles':
         specifier: workspace:*
         version: link:../roles
+      '@synod/text':
+        specifier: workspace:*
+        version: link:../../shared/text
       pino:
         specifier: 10.4.0
         version: 10.4.0
@@ -604,6 +613,9 @@ importers:
       '@synod/roles':
         specifier: workspace:*
         version: link:../roles
+      '@synod/text':
+        specifier: workspace:*
+        version: link:../../shared/text
     devDependencies:
       '@synod/conformance':
         specifier: workspace:*
@@ -860,6 +872,12 @@ importers:
   packages/shared/signals: {}
 
   packages/shared/testing: {}
+
+  packages/shared/text:
+    dependencies:
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0
 
   packages/validate:
     dependencies:
@@ -1852,6 +1870,15 @@ packages:
     engines: {node: '>=18'}
     cpu: [x64]
     os: [win32]
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@fastify/ajv-compiler@4.0.9':
     resolution: {integrity: sha512-r7l+tGli5qCwRda9RUxpm97PweKFAQQtSNjqSPaArN6Jhz0iEm1K1Gd+e07WeccEqZtR3UpYS3sQ4kA4U0UBrQ==}
@@ -4412,6 +4439,8 @@ snapshots:
 
   '@esbuild/win32-x64@0.28.2':
     optional: true
+
+  '@exodus/bytes@1.16.0': {}
 
   '@fastify/ajv-compiler@4.0.9':
     dependencies:

@@ -1,5 +1,5 @@
 // Bundles the CLI into a few files in dist/bundle/, because loading hundreds of modules takes longer than running a short command.
-// Third-party dependencies stay external.
+// Third-party dependencies stay external, except the decoder of text: nearly every command needs its many small modules.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { basename, join, relative, resolve } from 'node:path';
@@ -78,7 +78,7 @@ for (const name of readdirSync(bundle))
 function setup({ onResolve, onLoad, resolve: resolveImport }) {
   const rewriteImports = createImportRewriter({ onResolve, onLoad, resolveImport });
   onResolve({ filter: /^[^./#]/ }, ({ path, importer, kind }) => {
-    if (kind === 'entry-point' || path.startsWith('@synod/')) return undefined;
+    if (kind === 'entry-point' || /^@(?:synod|exodus)\//.test(path)) return undefined;
     const name = /^(?:@[^/]+\/)?[^/]+/.exec(path)[0];
     const isAvailable =
       name.startsWith('node:') || builtinModules.includes(name) || Object.hasOwn(dependencies, name);

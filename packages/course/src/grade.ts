@@ -10,9 +10,9 @@ import { answerLines } from './graders/text-lines.js';
 /** The file that the learner starts from. */
 export const startingText = ({ file }: Exercise): string => textOf(`exercises/${file}`);
 
-const normalize = (text: string): string => text.replace(/^\ufeff/, '').replaceAll(/\r\n?/g, '\n');
+const normalize = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
-/** Whether two texts differ at most in their line endings and byte order marks. */
+/** Whether two texts differ at most in their line endings. */
 export const isSameText = (a: string, b: string): boolean =>
   normalize(a).trimEnd() === normalize(b).trimEnd();
 

@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
+import { readText } from '@synod/tla/node';
 import { bundledFile } from '@synod/tla/node/internal';
 
 /** An entry of `specs/models.json`: a bounded model and the counts that TLC must report for it. */
@@ -69,7 +69,7 @@ function bundledRoot(): string {
 async function readModels(file: string): Promise<readonly ModelEntry[]> {
   let text: string;
   try {
-    text = await readFile(file, 'utf8');
+    text = await readText(file);
   } catch (cause) {
     const message =
       'cannot be read: --project expects a clone of Synod; for your own specification, use --spec';

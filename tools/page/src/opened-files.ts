@@ -24,7 +24,7 @@ export function groupFiles(files: readonly OpenedFile[]): FileGroups {
   };
 }
 
-export const isSchedule = (text: string): boolean => /^\ufeff?\s*\{"schedule"/.test(text);
+export const isSchedule = (text: string): boolean => /^\s*\{"schedule"/.test(text);
 
 /** Recognizes a mapping by its two required fields, so that one with a syntax error is still reported as a mapping. */
 export function isMapping({ name, text }: OpenedFile): boolean {

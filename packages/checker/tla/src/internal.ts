@@ -16,6 +16,15 @@ export {
   hidesState,
   isExtraField,
 } from '@synod/options/internal';
+export {
+  concatBytes,
+  decodeLossy,
+  decodeUtf8,
+  encodeText,
+  encodingOf,
+  endsInsideCharacter,
+  hasInvalidBytes,
+} from '@synod/text/internal';
 export { assignConstant } from './config/assign.js';
 export { type Directive, type Directives, parseDirectives } from './config/directives.js';
 export {
@@ -36,8 +45,9 @@ export {
 } from './error.js';
 export { type Limit, limitOf, withLimit } from './limits.js';
 export { checkOptions, checkRequired, rejectOptions } from './options.js';
+export { byteBlocks } from './text/chunks.js';
 export { closestMatch, didYouMean } from './text/did-you-mean.js';
-export { detectEncoding } from './text/encoding.js';
+export { invalidBytesError, transcoderFor, validText } from './text/encoding.js';
 export { nonAsciiGuard } from './tlc-output/non-ascii.js';
 export { JsonValueError } from './values/json.js';
 export { lookUp } from './values/lookup.js';

@@ -38,6 +38,21 @@ describe('sourcesOf', () => {
     }
   });
 
+  it('passes invalid bytes to TLC in comments and around the module, but not in a string', async () => {
+    const dir = await mkdtemp(join(tmpdir(), 'synod-sources-'));
+    const module = (value: string): string =>
+      `Andr\u00e9 "\n---- MODULE M ----\n(* \u00e9 *) \\* \u00e8\nA == "${value}"\n====\nby Andr\u00e9`;
+    try {
+      await writeFile(join(dir, 'M.cfg'), '\\* \u00e9\nINIT A', 'latin1');
+      await writeFile(join(dir, 'M.tla'), module('e'), 'latin1');
+      expect(await sourcesOf('M', dir)).toHaveLength(2);
+      await writeFile(join(dir, 'M.tla'), module('\u00e9'), 'latin1');
+      await expect(sourcesOf('M', dir)).rejects.toMatchObject({ code: 'encoding', place: { line: 4 } });
+    } finally {
+      await rm(dir, { recursive: true });
+    }
+  });
+
   it('names a missing file', async () => {
     await expect(sourcesOf('MCPaxosTwo', specs)).rejects.toMatchObject({
       code: 'no-model',

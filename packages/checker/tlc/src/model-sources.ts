@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { decodeText, InputError } from '@synod/tla';
+import { validText } from '@synod/tla/internal';
 import { specFile } from '@synod/tla/node';
 import { bundledFile } from '@synod/tla/node/internal';
 import { normalizeWhitespace, withoutComments } from './spec-text.js';
@@ -73,12 +74,27 @@ async function readSource(dir: string, name: string, path?: string): Promise<Sou
     const file = path ?? specFile(dir, name);
     const bytes = await readFile(file);
     const text = decodeText(bytes, { file });
+    // TLC would take different invalid bytes for the same character.
+    validText(codeOf(text), { file });
     const content = Buffer.from(name.endsWith('.cfg') ? normalizeWhitespace(text) : text);
     return { name, content, text, sha256: sha256(bytes) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
   }
+}
+
+/** A file without its comments, and without the text around its modules. Lines keep their numbers. */
+function codeOf(text: string): string {
+  const start = Math.max(text.search(/-{4}\s*MODULE\b/), 0);
+  const code = text.slice(0, start).replaceAll(/[^\r\n]/g, '') + withoutComments(text.slice(start));
+  let depth = 0;
+  for (const { 0: token, index } of code.matchAll(/"(?:[^"\\\n]|\\.)*"|-{4}\s*MODULE\b|={4,}/g)) {
+    if (token.startsWith('-')) depth += 1;
+    if (token.startsWith('=') && --depth === 0 && !/-{4}\s*MODULE\b/.test(code.slice(index)))
+      return code.slice(0, index);
+  }
+  return code;
 }
 
 /** The SHA-256 of bytes or of a UTF-8 string, in lower-case hexadecimal. */

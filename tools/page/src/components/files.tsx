@@ -2,7 +2,7 @@ import { decodeText } from '@synod/tla';
 import type { JSX } from 'preact';
 import type { OpenedFile } from '../types.js';
 
-/** @throws InputError if a file is neither UTF-8 nor UTF-16 */
+/** @throws InputError if a file is UTF-16 without a byte-order mark, or is not text */
 export function readFiles(files: readonly File[]): Promise<readonly OpenedFile[]> {
   return Promise.all(
     files.map(async (file) => ({

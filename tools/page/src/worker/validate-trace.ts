@@ -15,7 +15,7 @@ import {
 } from '@synod/conformance/browser';
 import { joinParts, type RunValidation, silentLogWarning } from '@synod/conformance/internal';
 import { escapeInvisible, laneRows, listedRuns, orderedPrefixes, shorten } from '@synod/conformance/text';
-import { InputError, type TlaValue } from '@synod/tla';
+import { decodeText, InputError, type TlaValue } from '@synod/tla';
 import { toBallotState } from '../state/ballot-state.js';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
@@ -84,7 +84,7 @@ export function withOriginalLine(
   mapping: OpenedFile | undefined,
 ): ValidatedTrace {
   const textOf = (file: string): string =>
-    new TextDecoder().decode(files.find(({ name }) => name === file)?.bytes);
+    decodeText(files.find(({ name }) => name === file)?.bytes ?? new Uint8Array(), { file });
   return mapping === undefined ? result : withLoggedLine(result, textOf);
 }
 

@@ -1,3 +1,4 @@
+import { encodeText } from '@synod/tla/internal';
 import { paxosKitRoot } from '../bundled-files.js';
 import { groupFiles } from '../opened-files.js';
 import type { ValidatedTrace } from '../types.js';
@@ -20,7 +21,7 @@ export function useValidation({ bundled, entries }: Library, workspace: Workspac
           // This throws the error that names the missing files.
           if (!hasRootModule(source)) bundled.sourceForFiles(files);
           const { traces, mapping } = groupFiles(files);
-          const encoded = traces.map(({ name, text }) => ({ name, bytes: new TextEncoder().encode(text) }));
+          const encoded = traces.map(({ name, text }) => ({ name, bytes: encodeText(text) }));
           if (source.root === paxosKitRoot)
             return worker.call('validatePaxosRun', encoded, source, { mapping });
           const result = await worker.call('validate', encoded, source, { mapping });

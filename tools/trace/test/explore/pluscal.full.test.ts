@@ -178,6 +178,22 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
 describe.skipIf(tlc === undefined)('synod translate', () => {
   const windows = (text: string): Buffer => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
 
+  it('keeps the invalid bytes of comments, and refuses those of a string', async () => {
+    const text = till.replace('begin', '\\* caf\u00e9\nbegin').replace('====', '\\* \u00e8\n====\n\u00ff');
+    const refused = text.replace('price = 4', 'price = 4,\n name = "\u00e9"');
+    const cwd = directory({
+      'Till.tla': Buffer.from(text, 'latin1'),
+      'Till.cfg': cfg,
+      'Refused.tla': Buffer.from(refused, 'latin1'),
+    });
+    expect((await synod(['translate', 'Till.tla'], { cwd })).status).toBe(0);
+    const written = readFileSync(join(cwd, 'Till.tla'), 'latin1');
+    expect(written.replace(/^\\\* BEGIN TRANSLATION[^]*END TRANSLATION *\n/m, '')).toBe(text);
+    expect(await checkModel(join(cwd, 'Till.tla'))).toMatchObject({ verdict: 'holds', warnings: [] });
+    expectOneLine(await synod(['translate', 'Refused.tla'], { cwd }), /Refused.tla:5: .*not valid UTF-8/);
+    expect(readFileSync(join(cwd, 'Refused.tla'), 'latin1')).toBe(refused);
+  });
+
   it('changes nothing but the translation', async () => {
     const text = till
       .replace('EXTENDS', '\\* The --algorithm is before BEGIN TRANSLATION. ✓\nEXTENDS')

@@ -1,4 +1,5 @@
-import { describeFileError, type TlaValue } from '@synod/tla';
+import { decodeText, describeFileError, InputError, type TlaValue } from '@synod/tla';
+import { validText } from '@synod/tla/internal';
 import { effectful, effectfulPredicate, type Operations, pure } from '../builtins/operation.js';
 import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';
@@ -82,8 +83,10 @@ function fileSystem(span: Span): FileSystem {
 function read(operator: string, file: Value, span: Span): string {
   const name = requireString(operator, file, span);
   try {
-    return fileSystem(span).readFileSync(name, 'utf8');
+    return validText(decodeText(fileSystem(span).readFileSync(name)), {});
   } catch (error) {
+    if (error instanceof InputError && error.code === 'encoding')
+      return fail(span, `${operator} cannot read ${name}:${error.place.line}: ${error.message}`);
     return fail(span, `${operator} cannot read ${name}: ${describeFileError(error)}`);
   }
 }

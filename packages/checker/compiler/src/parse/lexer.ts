@@ -1,5 +1,5 @@
 import { describeInvalidCharacter, endOfComment, type Place } from '@synod/tla';
-import { maxSourceLineLength, withSourceLine } from '@synod/tla/internal';
+import { hasInvalidBytes, invalidBytesError, maxSourceLineLength, withSourceLine } from '@synod/tla/internal';
 import { withRemedy } from '../diagnose/syntax.js';
 import { ParseError } from './errors.js';
 import { operators, spellingsIn } from './operators.js';
@@ -128,6 +128,8 @@ export function tokenize(text: string, file: string, origin?: Origin): Source {
     lexemePattern.lastIndex = offset;
     const [lexeme, whitespace, commentStart] = lexemePattern.exec(text) ?? [];
     const end = commentStart === '(*' ? endOfComment(text, offset) : offset + (lexeme ?? '').length;
+    if (commentStart === undefined && hasInvalidBytes(lexeme ?? text.charAt(offset)))
+      throw invalidBytesError(placeAt(source, offset));
     if (lexeme === undefined || end === undefined) {
       const faults = commentStart === '(*' || text[offset] === '"' ? (['unterminated'] as const) : [];
       const error = new ParseError(placeAt(source, offset), describeLexicalError(text, offset), faults);

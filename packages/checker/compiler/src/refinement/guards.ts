@@ -92,7 +92,7 @@ function isTypeTest(formula: Formula): boolean {
 
 /** Replaces guards with TRUE in the text of their module. The rest keeps its lines and columns, on which bullets depend. */
 export function withoutGuards(text: string, guards: readonly Guard[]): string {
-  const lines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
+  const lines = text.split(/\r\n?|\n/);
   const outermost = guards.filter(({ id }) => !guards.some((other) => id.startsWith(`${other.id}.`)));
   for (const { span } of outermost.toSorted((a, b) => b.span.column - a.span.column)) {
     for (let line = span.line; line <= span.endLine; line++) {

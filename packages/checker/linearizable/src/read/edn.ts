@@ -1,3 +1,4 @@
+import { hasInvalidBytes, invalidBytesMessage } from '@synod/text/internal';
 import { HistoryError } from '../history.js';
 
 /** The parser's input and position. */
@@ -14,7 +15,7 @@ export interface EdnDocument {
   readonly lineOf: (value: unknown) => number | undefined;
 }
 
-const space = /(?:[\s,\uFEFF]|;.*|#!.*)+/y;
+const space = /(?:[\s,]|;.*|#!.*)+/y;
 const token = /(?:\\.[^\s,()[\]{}";]*|[^\s,()[\]{}";\\]+)/uy;
 const string = /"((?:[^"\\]|\\[^])*)"/y;
 const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
@@ -191,6 +192,7 @@ function readRequired(cursor: Cursor): unknown {
 function match(pattern: RegExp, cursor: Cursor): string | undefined {
   pattern.lastIndex = cursor.offset;
   const matched = pattern.exec(cursor.text)?.[0];
+  if (pattern !== space && hasInvalidBytes(matched ?? '')) fail(cursor, invalidBytesMessage);
   cursor.offset += matched?.length ?? 0;
   return matched;
 }

@@ -1,3 +1,4 @@
+import { hasInvalidBytes, invalidBytesMessage, requireValid } from '@synod/text/internal';
 import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
 import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
 import { type ParsedEvent, parseEvent, withKeys } from './events.js';
@@ -67,10 +68,7 @@ function withoutFields({ fields: _, ...event }: ParsedEvent): HistoryEvent {
 
 /** Normalizes line endings, and removes comments and Markdown fences. Line numbers are preserved. */
 function normalize(text: string): string {
-  return text
-    .replace(/^\uFEFF/, '')
-    .replaceAll(/\r\n?/g, '\n')
-    .replaceAll(/^[ \t]*(?:#[ \t]|\/\/|```).*/gm, '');
+  return text.replaceAll(/\r\n?/g, '\n').replaceAll(/^[ \t]*(?:#[ \t]|\/\/|```).*/gm, '');
 }
 
 function parseAnyFormat(text: string): {
@@ -123,6 +121,7 @@ function readLog(text: string): {
       continue;
     }
     const [, process = '', type = '', f = '', rest = ''] = match;
+    if (hasInvalidBytes(f)) throw invalidBytes(invalidBytesMessage, index + 1);
     const processId = /^\d+$/.test(process) ? Number(process) : process;
     const value = parseValue(rest, type, index + 1);
     events.push(parseEvent({ process: processId, type, f, value }, index + 1));
@@ -155,6 +154,7 @@ function isJson(text: string): boolean {
  * line. Blank lines and comments after `#`, `//` or `;` are skipped.
  */
 function readJson(text: string): ParsedEvent[] {
+  requireValid(text.replaceAll(/^[ \t]*[#;].*/gm, ''), invalidBytes);
   const whole = parse(text);
   if (whole === undefined) return isJsonLines(text) ? readLines(text) : readFragments(text);
   const { value } = whole;
@@ -230,6 +230,10 @@ function* splitFragments(text: string, from: number): Generator<Fragment> {
     const message = `${unclosed} is not closed; the file may be truncated`;
     throw new HistoryError('syntax', message, { line: start.line });
   }
+}
+
+function invalidBytes(message: string, line: number): HistoryError {
+  return new HistoryError('syntax', message, { line });
 }
 
 function notJson(text: string, line: number): HistoryError {

@@ -2,6 +2,7 @@ import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_p
 import { once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { InputError, type Json } from '@synod/tla';
+import { decodeUtf8, transcoderFor } from '@synod/tla/internal';
 import { maxDelayMs } from './time-limit.js';
 
 /** Options for running an implementation as a child process. */
@@ -68,8 +69,7 @@ export function startLineProtocol(
     if (pending === undefined)
       return stop(protocolError(`${command} wrote a line while no request was pending: ${truncate(line)}`));
     try {
-      // .NET programs start their output with a byte order mark.
-      const response = JSON.parse(line.replace(/^\ufeff/, '')) as Json;
+      const response = JSON.parse(line) as Json;
       hasResponded = true;
       const request = pending;
       pending = undefined;
@@ -80,8 +80,7 @@ export function startLineProtocol(
   };
   listen(child, {
     line: (line) => closeError === undefined && line.trim() !== '' && receive(line),
-    tooLong: () =>
-      stop(protocolError(`${command} replied with a line longer than ${maxResponseLength} characters.`)),
+    unreadable: (problem) => stop(protocolError(`${command} replied with ${problem}.`)),
     spawnFailed: (reason) => stop(protocolError(`cannot run ${command}: ${reason}`)),
     end: (status) => {
       removeHandlers();
@@ -114,17 +113,13 @@ export function startLineProtocol(
 
 interface Listener {
   line(line: string): void;
-  tooLong(): void;
+  unreadable(problem: string): void;
   spawnFailed(reason: string): void;
   end(status: string): void;
 }
 
 function listen(child: ChildProcessByStdio<Writable, Readable, null>, listener: Listener): void {
-  const read = lineReader(
-    (line) => listener.line(line),
-    () => listener.tooLong(),
-  );
-  child.stdout.setEncoding('utf8').on('data', read);
+  child.stdout.on('data', lineReader(listener));
   // A write error means that the process has exited, which is reported separately.
   child.stdin.on('error', () => {});
   child.on('error', ({ message }) => listener.spawnFailed(message));
@@ -143,20 +138,32 @@ async function waitForExit(child: ChildProcess): Promise<void> {
 }
 
 /** Splits a stream of text chunks into lines. */
-function lineReader(onLine: (line: string) => void, onTooLong: () => void): (text: string) => void {
-  let parts: string[] = [];
+function lineReader(listener: Listener): (chunk: Uint8Array) => void {
+  // .NET programs start their output with a byte-order mark.
+  const transcode = transcoderFor(undefined);
+  let parts: Uint8Array[] = [];
   let length = 0;
-  return (text) => {
-    const [first = '', ...rest] = text.split('\n');
-    parts.push(first);
-    length += first.length;
-    for (const next of rest) {
-      onLine(parts.join(''));
-      [parts, length] = [[next], next.length];
+  return (chunk) => {
+    let bytes: Uint8Array;
+    try {
+      bytes = transcode(chunk);
+    } catch {
+      return listener.unreadable('NUL bytes, as in UTF-16 without a byte-order mark: write UTF-8');
     }
+    for (let end = bytes.indexOf(10); end >= 0; end = bytes.indexOf(10)) {
+      const line = decodeUtf8(Buffer.concat([...parts, bytes.subarray(0, end)]));
+      parts = [];
+      length = 0;
+      bytes = bytes.subarray(end + 1);
+      if (line === undefined) listener.unreadable('a line that is not valid UTF-8');
+      else listener.line(line);
+    }
+    parts.push(bytes);
+    length += bytes.length;
     if (length <= maxResponseLength) return;
-    [parts, length] = [[], 0];
-    onTooLong();
+    parts = [];
+    length = 0;
+    listener.unreadable(`a line longer than ${maxResponseLength} bytes`);
   };
 }
 

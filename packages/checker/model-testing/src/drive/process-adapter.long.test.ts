@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { rejectionOf } from '../../../trace-validation/test/traces.js';
 import { model, randomBehaviours } from '../../test/drive-mailbox.js';
 import { driveBehaviours } from './drive.js';
-import type { ProcessAdapterOptions } from './line-protocol.js';
+import { type ProcessAdapterOptions, startLineProtocol } from './line-protocol.js';
 import { processAdapter } from './process-adapter.js';
 import type { DriveReport } from './report.js';
 
@@ -61,7 +61,7 @@ describe('a program that violates the protocol causes a one-line error', () => {
     ['empty', / replied to \{"reset":.* with \{\}; expected \{"ok":true\}\.$/],
     ['no-ok', / replied to \{"observe":true\} with \{"okay":true\}; expected \{"state":\{…\}\}\.$/],
     ['twice', / wrote a line while no request was pending: \{"ok":true\}$/],
-    ['long', / replied with a line longer than 16000000 characters\.$/],
+    ['long', / replied with a line longer than 16000000 bytes\.$/],
   ])('%s', async (bug, message) => {
     expect(await rejectionOf(() => drive(bug))).toMatch(message);
   });
@@ -79,5 +79,24 @@ describe('a program that violates the protocol causes a one-line error', () => {
     expect(await run(process.execPath, '-e', '0')).toMatch(
       / exited without replying \(exit code 0\)\. The adapter must reply/,
     );
+  });
+});
+
+describe('the encoding of replies', () => {
+  const request = (reply: Buffer): Promise<unknown> => {
+    const script = `process.stdin.once('data', () => process.stdout.write(Buffer.from('${reply.toString('hex')}', 'hex')))`;
+    const client = startLineProtocol(process.execPath, ['-e', script]);
+    return client.request({}).finally(() => client.close());
+  };
+
+  it.each(['utf8', 'utf16le'] as const)('may be %s with a byte-order mark', async (encoding) => {
+    expect(await request(Buffer.from('\ufeff"\u00e9"\n', encoding))).toBe('\u00e9');
+  });
+
+  it.each([
+    ['latin1', 'not valid UTF-8'],
+    ['utf16le', 'UTF-16 without a byte-order mark'],
+  ] as const)('must not be %s', async (encoding, message) => {
+    await expect(request(Buffer.from('"\u00e9"\n', encoding))).rejects.toThrow(message);
   });
 });

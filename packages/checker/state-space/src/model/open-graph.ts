@@ -9,7 +9,7 @@ import {
   outcomeReader,
   type TlcOutcome,
 } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { byteBlocks, checkOptions, decodeLossy } from '@synod/tla/internal';
 import { readBytes } from '@synod/tla/node';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { packGraph, unpackGraph } from '../graph/pack.js';
@@ -168,7 +168,11 @@ function rejectOption(option: string, value: unknown, detail: string, file: stri
 /** Reads TLC's console output, with or without `-tool`. */
 async function readOutcome(chunks: Chunks): Promise<TlcOutcome> {
   const reader = outcomeReader();
-  await eachTextLine(chunks, (line) => reader.line(line));
+  for await (const block of byteBlocks(chunks, undefined)) {
+    // Only the counts matter, so what the specification prints may be in any encoding.
+    const text = decodeLossy(block);
+    for (const line of text.replace(/[ \t]*\r?\n$/, '').split(/[ \t]*\r?\n/)) reader.line(line);
+  }
   reader.end();
   return reader.outcome();
 }
@@ -202,21 +206,4 @@ function incompleteRunReason({ version, counts, errors, success }: TlcOutcome): 
 /** The first line of a message, without its final punctuation. */
 function firstLine(message: string): string {
   return message.split('\n', 1)[0]?.replace(/[.:]\s*$/, '') ?? '';
-}
-
-/** Decodes a stream and visits each line. */
-async function eachTextLine(
-  chunks: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>,
-  visit: (line: string) => void,
-): Promise<void> {
-  const decoder = new TextDecoder();
-  let rest = '';
-  for await (const chunk of chunks) {
-    const text = rest + (typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }));
-    const lines = text.split(/[ \t]*\r?\n/);
-    rest = lines.pop() ?? '';
-    lines.forEach(visit);
-  }
-  rest += decoder.decode();
-  if (rest !== '') visit(rest);
 }

@@ -1,5 +1,7 @@
+import { hasInvalidBytes } from '@synod/text/internal';
 import { InputError, type Place, withSourceLine } from '../error.js';
 import { describeInvalidCharacter } from '../text/characters.js';
+import { invalidBytesError } from '../text/encoding.js';
 
 /** A word, string or symbol of a cfg file. */
 export interface ConfigToken {
@@ -44,6 +46,8 @@ export function tokenize(
     pattern.lastIndex = offset;
     const groups = pattern.exec(text)?.groups;
     const place = locate(offset);
+    if (hasInvalidBytes(groups === undefined ? text.charAt(offset) : (groups['string'] ?? '')))
+      throw invalidBytesError(place);
     if (groups === undefined) {
       throw new InputError(
         'cfg',

@@ -1,6 +1,6 @@
+import { decodeUtf8 } from '@synod/text/internal';
 import { InputError } from '../error.js';
 import { ByteTable, hashBytes } from '../text/byte-table.js';
-import { strictDecoder } from '../text/encoding.js';
 import type { DotEdgeKind, NodeStatement } from './statement.js';
 import type { DotCounts, DotOptions, DotSummary } from './types.js';
 
@@ -11,7 +11,6 @@ const maxTrackedEdges = 1_000_000;
 export class DotChecks {
   /** Numbers the node ids in order of first occurrence. */
   readonly ids: ByteTable = new ByteTable(2 ** 31 - 1);
-  readonly #decode = strictDecoder();
   readonly #options: DotOptions;
   /** The hash of each declared node's state. */
   readonly #hashes: (number | undefined)[] = [];
@@ -42,7 +41,7 @@ export class DotChecks {
   }
 
   id(node: number): string {
-    return this.#decode(this.ids.bytes(node)) ?? '';
+    return decodeUtf8(this.ids.bytes(node)) ?? '';
   }
 
   /** Records a node statement. Returns whether this is the node's first declaration. */

@@ -1,8 +1,8 @@
+import { decodeUtf8, encodeText } from '@synod/text/internal';
 import type { Place } from '../error.js';
 import { parseState, type StateReader, stateReader } from '../parse/state.js';
 import { readCompleteValue, valueCursor } from '../parse/value.js';
 import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
-import { strictDecoder, utf8 } from '../text/encoding.js';
 import { assignRank, functionOf, type RankedEntry, rankedSetOf } from '../values/constructors.js';
 import { hashOfKey, key, TlaSet, type TlaValue } from '../values/value.js';
 import { isConjunctSeparator, scanElement, scanValue, skipLabelWhitespace } from './label-scanner.js';
@@ -127,7 +127,7 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
     this.#onVariables(variables);
 
     this.#columns = names.map((name, i) => ({
-      prefix: utf8(names.length === 1 ? `${name} = ` : `${i === 0 ? '' : '\\n'}/\\\\ ${name} = `),
+      prefix: encodeText(names.length === 1 ? `${name} = ` : `${i === 0 ? '' : '\\n'}/\\\\ ${name} = `),
       variable: variables.indexOf(name),
       cache: new ByteMemo(maxCacheBytes),
       lookups: 0,
@@ -166,7 +166,6 @@ class ValueBytesReader {
   readonly #cache = new ByteMemo<RankedEntry>();
   /** The cached elements in canonical order. Their ranks let sets be sorted by comparing numbers. */
   readonly #order: RankedEntry[] = [];
-  readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
 
   /** Reads the value from `start` to `end`. Returns undefined if the label must be parsed as text. */
@@ -184,7 +183,7 @@ class ValueBytesReader {
 
   /** Uses the general parser. Returns undefined for invalid UTF-8, an unknown escape, or an unevaluated set. */
   #parse(bytes: Uint8Array, start: number, end: number): TlaValue | undefined {
-    const raw = this.#decode(bytes.subarray(start, end));
+    const raw = decodeUtf8(bytes.subarray(start, end));
     const text = raw === undefined ? undefined : unescapeLabel(raw);
     if (text === undefined) return undefined;
     const cursor = valueCursor(text);

@@ -1,7 +1,7 @@
+import { decodeUtf8, encodeText } from '@synod/text/internal';
 import { InputError, type Place } from '../error.js';
 import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
 import { byteBlocks, type Chunks, emptyFile, notUtf8 } from '../text/chunks.js';
-import { strictDecoder, utf8 } from '../text/encoding.js';
 import { DotChecks } from './checks.js';
 import { DotHeaderAndFooter } from './header-and-footer.js';
 import { type DotEdgeKind, type EdgeStatement, type NodeStatement, readStatement } from './statement.js';
@@ -41,7 +41,6 @@ export class DotReader<State> {
   readonly #file: string | undefined;
   readonly #headerAndFooter: DotHeaderAndFooter;
   readonly #checks: DotChecks;
-  readonly #decode = strictDecoder();
   /** Caches of the line suffixes after an edge's nodes and after a node's label. A file has few distinct suffixes. */
   readonly #edgeSuffixes = new ByteMemo<EdgeStatement>();
   readonly #nodeSuffixes = new ByteMemo<NodeStatement>();
@@ -171,7 +170,7 @@ export class DotReader<State> {
     span.hash = hash;
     const cachedId = cache.find(bytes, start, span);
     if (cachedId >= 0) return cache.at(cachedId);
-    const text = this.#decode(bytes.subarray(start, end));
+    const text = decodeUtf8(bytes.subarray(start, end));
     if (text === undefined) return undefined;
     try {
       const statement = readStatement(prefix + text.trimEnd(), this.#file, this.#line) as
@@ -199,8 +198,8 @@ export class DotReader<State> {
   }
 
   #readText(bytes: Uint8Array): void {
-    const text = this.#decode(bytes)?.trimEnd();
-    if (text === undefined) throw notUtf8(this.#file);
+    const text = decodeUtf8(bytes)?.trimEnd();
+    if (text === undefined) throw notUtf8(this.#file, this.#line);
     const pending = this.#pending;
     if (pending === undefined && !this.#headerAndFooter.isStatement(text, this.#line)) return;
     const { line, lines } = pending ?? { line: this.#line, lines: 0 };
@@ -219,7 +218,7 @@ export class DotReader<State> {
   }
 
   #intern(id: string, line: number): number {
-    return this.#checks.intern(utf8(id), 0, id.length, line);
+    return this.#checks.intern(encodeText(id), 0, id.length, line);
   }
 
   #unclosedLabel(line: number): InputError {

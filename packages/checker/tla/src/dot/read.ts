@@ -1,5 +1,5 @@
+import { decodeUtf8 } from '@synod/text/internal';
 import { type Chunks } from '../text/chunks.js';
-import { strictDecoder } from '../text/encoding.js';
 import { hashOfKey, type TlaValue } from '../values/value.js';
 import { LabelReader } from './label-reader.js';
 import { DotReader, type StateLabels } from './line-reader.js';
@@ -33,7 +33,6 @@ export function readDot(chunks: Chunks, handler: DotHandler, options: DotOptions
 class StateTexts implements StateLabels<string> {
   state = '';
   hash = 0;
-  readonly #decode = strictDecoder();
 
   read(bytes: Uint8Array, offset: number): number {
     let end = offset;
@@ -41,7 +40,7 @@ class StateTexts implements StateLabels<string> {
       if (c === 92) end += 1;
       else if (c === 10 || c === undefined) return -1;
     }
-    const raw = this.#decode(bytes.subarray(offset, end));
+    const raw = decodeUtf8(bytes.subarray(offset, end));
     const text = raw === undefined ? undefined : unescapeLabel(raw);
     if (text === undefined) return -1;
     this.readText(text);

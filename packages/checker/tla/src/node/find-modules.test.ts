@@ -82,8 +82,8 @@ test('readModuleText reports why a module cannot be read', async () => {
     code: 'no-module',
     message: 'cannot read the module: it is a directory',
   });
-  await expect(readModuleText(file(Buffer.from('a\nZ\u00fcrich', 'latin1')))).rejects.toMatchObject({
+  await expect(readModuleText(file(Buffer.from('a\nZ\u00fcrich', 'utf16le')))).rejects.toMatchObject({
     code: 'encoding',
-    place: { line: 2 },
+    place: { line: 1 },
   });
 });

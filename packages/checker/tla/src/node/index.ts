@@ -4,9 +4,11 @@
  * @packageDocumentation
  */
 
+export { utf8Bytes } from '../text/chunks.js';
+
 export * from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
 export { type FindModule, findModules, type ModuleFile, readModuleText, specFile } from './find-modules.js';
 export { readBytes } from './input.js';
 export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './job-pool.js';
-export { readBytesSync, readText, readTextSync, utf8Bytes } from './read-file.js';
+export { readBytesSync, readText, readTextSync } from './read-file.js';

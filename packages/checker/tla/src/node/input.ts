@@ -10,9 +10,10 @@ import {
 import { addAbortSignal } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { InputError } from '../error.js';
+import { utf8Bytes } from '../text/chunks.js';
 import { decodeText } from '../text/encoding.js';
 import { gunzip } from './gunzip.js';
-import { fileError, isGzip, maxUncompressedBytes, utf8Bytes } from './read-file.js';
+import { fileError, isGzip, maxUncompressedBytes } from './read-file.js';
 import { readPipe } from './read-pipe.js';
 
 /** The name of standard input in messages. */
@@ -44,7 +45,7 @@ export interface ChunkOptions {
 const defaultChunkBytes = 1024 * 1024;
 
 /**
- * Opens a path, or standard input for `-`. Gzip and UTF-16 are detected from the first bytes. No descriptor is held
+ * Opens a path, or standard input for `-`. The first bytes show gzip and a byte-order mark. No descriptor is held
  * before the first read.
  */
 export function openInput(path: string): Input {

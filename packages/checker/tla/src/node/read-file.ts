@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { concatBytes } from '@synod/text/internal';
 import { InputError } from '../error.js';
-import { decodeText, detectEncoding, utf16Decoder } from '../text/encoding.js';
+import { decodeText, transcoderFor } from '../text/encoding.js';
 import { gunzipBuffer } from './gunzip.js';
 
 /** The limit for an input that is read into memory. */
@@ -20,8 +21,8 @@ export function readBytesSync(path: string): Uint8Array {
   } catch (error) {
     throw fileError(error, path);
   }
-  const { name, bomLength } = detectEncoding(bytes);
-  const text = name === 'utf-8' ? bytes.subarray(bomLength) : Buffer.from(decodeText(bytes, { file: path }));
+  const transcode = transcoderFor(path);
+  const text = concatBytes([transcode(bytes), transcode()]);
   if (text.length > 0) return text;
   throw new InputError('empty', 'The file is empty.', { file: path });
 }
@@ -52,9 +53,9 @@ export function fileError(error: unknown, file: string): unknown {
 }
 
 /**
- * Reads a UTF-8 or UTF-16 text file and strips the byte-order mark. Use it for every file that users edit.
+ * Reads a file with `decodeText`. Use it for every file that users edit.
  *
- * @throws InputError `encoding`, with the line number, for any other encoding. File system errors are not wrapped.
+ * @throws InputError `encoding` for UTF-16 without a byte-order mark. File system errors are not wrapped.
  */
 export async function readText(path: string): Promise<string> {
   return decodeText(await readFile(path), { file: path });
@@ -63,41 +64,4 @@ export async function readText(path: string): Promise<string> {
 /** The synchronous version of {@link readText}. */
 export function readTextSync(path: string): string {
   return decodeText(readFileSync(path), { file: path });
-}
-
-/**
- * Converts a stream of text to UTF-8 without a byte-order mark, because the readers of large files work on bytes.
- *
- * @throws InputError `encoding` during iteration, for UTF-32 or truncated UTF-16
- */
-export async function* utf8Bytes(
-  chunks: AsyncIterable<Uint8Array>,
-  file: string,
-): AsyncGenerator<Uint8Array> {
-  let start: Uint8Array = new Uint8Array();
-  let decode: ReturnType<typeof converter> | undefined;
-  for await (const chunk of chunks) {
-    if (decode === undefined) {
-      // Detecting the encoding takes four bytes, and a pipe may deliver them one at a time.
-      start = start.length === 0 ? chunk : Buffer.concat([start, chunk]);
-      if (start.length < 4) continue;
-      decode = converter(start, file);
-      yield decode(start.subarray(detectEncoding(start).bomLength));
-    } else yield decode(chunk);
-  }
-  if (start.length === 0) return;
-  decode ??= converter(start, file);
-  if (start.length < 4) yield decode(start.subarray(detectEncoding(start).bomLength));
-  yield decode();
-}
-
-/**
- * Creates a streaming converter to UTF-8 for the encoding detected in `start`. Call the converter without an argument
- * to flush it.
- */
-function converter(start: Uint8Array, file: string): (bytes?: Uint8Array) => Uint8Array {
-  const { name } = detectEncoding(start);
-  if (name === 'utf-8') return (bytes = new Uint8Array()) => bytes;
-  const decode = utf16Decoder(name, { file });
-  return (bytes) => Buffer.from(decode(bytes));
 }

@@ -19,8 +19,6 @@ const encodings: Record<string, Buffer> = {
   'UTF-8 with a BOM': Buffer.from(`\ufeff${text}`),
   'UTF-16LE with a BOM': Buffer.concat([Buffer.from([0xff, 0xfe]), littleEndian]),
   'UTF-16BE with a BOM': Buffer.concat([Buffer.from([0xfe, 0xff]), bigEndian]),
-  'UTF-16LE': littleEndian,
-  'UTF-16BE': bigEndian,
 };
 
 async function joined(chunks: AsyncIterable<Uint8Array>): Promise<string> {
@@ -52,47 +50,27 @@ describe.each(Object.entries(encodings))('%s', (name, bytes) => {
   });
 });
 
-describe('invalid text', () => {
-  test.each(['ü', '∀', '𝔸'])('reports a truncated %s at the end of a file', (character) => {
-    const complete = Buffer.from(`1\n${character}`);
-    for (let length = 3; length < complete.length; length++)
-      expect(() => decodeText(complete.subarray(0, length))).toThrow(
-        'truncated in the middle of a character',
-      );
-    // A lead byte followed by an ASCII character is invalid, not truncated.
-    expect(() => decodeText(Buffer.concat([complete.subarray(0, 3), Buffer.from('n')]))).toThrow(
-      'another encoding',
-    );
-  });
-
-  test('is reported with its line and byte', async () => {
-    const latin = join(dir, 'latin');
-    writeFileSync(latin, Buffer.from('city == "Genf"\ncity == "Z\u00fcrich"\n', 'latin1'));
-    const error = await failure(() => readText(latin));
-    expect(error).toMatchObject({ code: 'encoding', place: { file: latin, line: 2 } });
-    expect((error as Error).message).toContain('Invalid UTF-8: line 2 contains the byte FC');
-  });
-
-  test.each([
-    ['a truncated character', [0x61, 0x0a, 0xe2, 0x88], 2],
-    ['an encoded surrogate', [0x0a, 0x0a, 0xed, 0xa0, 0x80], 3],
-    ['an overlong character', [0x61, 0xc0, 0x80], 1],
-  ])('%s', async (_, bytes, line) => {
-    expect(await failure(() => decodeText(Uint8Array.from(bytes)))).toMatchObject({ place: { line } });
-  });
-
-  test('UTF-32 and truncated UTF-16 are rejected with an error that names the encoding', async () => {
-    const utf32 = Uint8Array.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]);
-    const truncated = littleEndian.subarray(0, -1);
-    for (const [bytes, name] of [
-      [utf32, 'UTF-32'],
-      [truncated, 'UTF-16'],
-    ] as const) {
-      const errors = [
-        await failure(() => decodeText(bytes)),
-        await failure(() => joined(utf8Bytes(toChunks(bytes, 3), 'file'))),
-      ];
-      for (const error of errors) expect((error as Error).message).toContain(name);
-    }
-  });
+test.each([
+  ['UTF-16LE', littleEndian],
+  ['UTF-16BE', bigEndian],
+  ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
+])('every read function refuses %s that has no mark of its own', async (name, bytes) => {
+  const path = join(dir, name);
+  writeFileSync(path, bytes);
+  writeFileSync(`${path}.gz`, gzipSync(bytes));
+  const reads = [
+    () => readText(path),
+    () => readTextSync(path),
+    () => readBytesSync(path),
+    () => joined(readBytes(path)),
+    () => joined(readBytes(`${path}.gz`)),
+    () => joined(utf8Bytes(toChunks(bytes, 1), path)),
+  ];
+  for (const read of reads) {
+    expect(await failure(read)).toMatchObject({
+      code: 'encoding',
+      message: expect.stringContaining('UTF-16 without a byte-order mark, UTF-32'),
+      place: { file: expect.stringContaining(path) },
+    });
+  }
 });

@@ -1,7 +1,8 @@
+import { decodeUtf8, hasInvalidBytes } from '@synod/text/internal';
 import { InputError } from '../error.js';
-import { strictDecoder, utf8 } from './encoding.js';
+import { decodeText, transcoderFor } from './encoding.js';
 
-/** The input of the streaming readers: a file's uncompressed UTF-8 bytes or its text, in chunks of any size. */
+/** The input of the streaming readers: a file's uncompressed bytes or its text, in chunks of any size. */
 export type Chunks = Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
 
 /** Options common to the streaming readers. */
@@ -16,8 +17,23 @@ const maxLineBytes = 128 * 1024 * 1024;
 const newline = 10;
 
 /**
- * Regroups chunks into blocks that end with a newline (except possibly the last), and strips a byte-order mark. A block
- * is valid only until the next one is requested.
+ * Converts a stream of text to UTF-8 without a byte-order mark, because the readers of large files work on bytes.
+ *
+ * @throws InputError `encoding` during iteration, for UTF-16 without a byte-order mark
+ */
+export async function* utf8Bytes(chunks: Chunks, file: string | undefined): AsyncGenerator<Uint8Array> {
+  const transcode = transcoderFor(file);
+  for await (const chunk of chunks) {
+    const bytes = transcode(chunk);
+    if (bytes.length > 0) yield bytes;
+  }
+  const rest = transcode();
+  if (rest.length > 0) yield rest;
+}
+
+/**
+ * Regroups chunks into blocks of UTF-8 that end with a newline (except possibly the last). A block is valid only until
+ * the next one is requested.
  *
  * @throws InputError if a line is too long
  */
@@ -25,9 +41,7 @@ export async function* byteBlocks(chunks: Chunks, file: string | undefined): Asy
   // Every block is a view of one plain Uint8Array, which keeps the consumers monomorphic.
   let buffer = new Uint8Array(64 * 1024);
   let length = 0;
-  let isFirstBlock = true;
-  for await (const chunk of chunks) {
-    const bytes = typeof chunk === 'string' ? utf8(chunk) : chunk;
+  for await (const bytes of utf8Bytes(chunks, file)) {
     if (length + bytes.length > buffer.length) {
       const larger = new Uint8Array(Math.max(length + bytes.length, buffer.length * 2));
       larger.set(buffer.subarray(0, length));
@@ -41,15 +55,10 @@ export async function* byteBlocks(chunks: Chunks, file: string | undefined): Asy
     length = end - blockEnd;
     if (length > maxLineBytes) throw new InputError('long-line', 'A line is longer than 128 MB.', { file });
     if (blockEnd === 0) continue;
-    yield buffer.subarray(isFirstBlock ? bomLength(buffer, blockEnd) : 0, blockEnd);
-    isFirstBlock = false;
+    yield buffer.subarray(0, blockEnd);
     buffer.copyWithin(0, blockEnd, end);
   }
-  if (length > 0) yield buffer.subarray(isFirstBlock ? bomLength(buffer, length) : 0, length);
-}
-
-function bomLength(buffer: Uint8Array, length: number): number {
-  return length >= 3 && buffer[0] === 0xef && buffer[1] === 0xbb && buffer[2] === 0xbf ? 3 : 0;
+  if (length > 0) yield buffer.subarray(0, length);
 }
 
 /**
@@ -64,11 +73,11 @@ export async function eachLine(
   file: string | undefined,
   visit: (block: string, start: number, end: number, line: number) => void,
 ): Promise<number> {
-  const decode = strictDecoder();
   let line = 0;
   for await (const bytes of byteBlocks(chunks, file)) {
-    const block = decode(bytes);
-    if (block === undefined) throw notUtf8(file);
+    const block = decodeUtf8(bytes);
+    if (block === undefined)
+      throw notUtf8(file, line + 1 + decodeText(bytes, { file }).split('\n').findIndex(hasInvalidBytes));
     for (let start = 0; start < block.length;) {
       const newlineIndex = block.indexOf('\n', start);
       const next = newlineIndex < 0 ? block.length : newlineIndex;
@@ -93,7 +102,7 @@ export function emptyFile(file: string | undefined): InputError {
 }
 
 /** The error for input that is not valid UTF-8. */
-export function notUtf8(file: string | undefined): InputError {
+export function notUtf8(file: string | undefined, line: number): InputError {
   const message = 'Invalid UTF-8: run TLC with LC_ALL=C.UTF-8, and decompress the file if it is gzipped.';
-  return new InputError('encoding', message, { file });
+  return new InputError('encoding', message, { file, line });
 }

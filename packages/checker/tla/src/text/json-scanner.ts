@@ -1,15 +1,16 @@
 import { InputError, type Place } from '../error.js';
 import { placeAt } from '../parse/cursor.js';
 import type { Json } from '../values/json.js';
+import { validText } from './encoding.js';
 
 /**
- * JSON.parse with better errors. Skips a byte-order mark.
+ * JSON.parse with better errors.
  *
  * @throws InputError with the location of the syntax error, and an explanation for common mistakes such as a comment,
  * a trailing comma or Python's NaN
  */
 export function parseJson(text: string, place: Place = {}): Json {
-  const content = text.startsWith('\ufeff') ? text.slice(1) : text;
+  const content = validText(text, place);
   try {
     return JSON.parse(content) as Json;
   } catch (cause) {

@@ -1,7 +1,7 @@
+import { decodeUtf8 } from '@synod/text/internal';
 import type { Place } from '../error.js';
 import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
 import { notUtf8 } from '../text/chunks.js';
-import { strictDecoder } from '../text/encoding.js';
 
 /** Parses the text of a column value, and returns a numeric id for it. */
 export type ValueInterner = (text: string, place: Place) => number;
@@ -16,7 +16,6 @@ export class PrintedColumn {
   readonly #parse: ValueInterner;
   readonly #file: string | undefined;
   readonly #cache = new ByteMemo<number>();
-  readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
 
   /** @param file the file name, for error messages */
@@ -43,8 +42,8 @@ export class PrintedColumn {
     if (!isValue) return -1;
     const cached = this.#cache.find(bytes, start, span);
     if (cached >= 0) return this.#cache.at(cached);
-    const text = this.#decode(bytes.subarray(start, span.end));
-    if (text === undefined) throw notUtf8(this.#file);
+    const text = decodeUtf8(bytes.subarray(start, span.end));
+    if (text === undefined) throw notUtf8(this.#file, line);
     const id = this.#parse(text, { file: this.#file, line });
     this.#cache.add(bytes, start, span, id);
     return id;

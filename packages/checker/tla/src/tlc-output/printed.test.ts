@@ -53,7 +53,8 @@ describe('readPrinted', () => {
     );
     expect(formatError(truncated as InputError)).toBe('x.out:3:14: Expected a value, got end of input.');
     expect(await failure(() => readPrinted([], {}))).toMatchObject({ code: 'empty' });
-    expect(await failure(() => readPrinted([new Uint8Array([0xff, 0xfe])], {}))).toMatchObject({
+    expect(await failure(() => readPrinted([new Uint8Array([0x31, 10, 0xe9, 10])], {}))).toMatchObject({
+      place: { line: 2 },
       code: 'encoding',
     });
   });

@@ -1,4 +1,5 @@
 import type { Json } from '@synod/tla';
+import { decodeLossy, decodeUtf8 } from '@synod/tla/internal';
 import { Unreadable } from './unreadable.js';
 
 /** Terminal escape sequences: colours and other control sequences, hyperlinks, and the reset of `tput sgr0`. */
@@ -23,29 +24,9 @@ export function isAscii(text: string): boolean {
   return !/[\u0080-\u{10ffff}]/u.test(text);
 }
 
-const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-
 /** Decodes UTF-8. An invalid sequence becomes a `lostCharacter`. */
 export function decodeBytes(bytes: Uint8Array): string {
-  try {
-    return strictDecoder.decode(bytes);
-  } catch {
-    return new TextDecoder().decode(bytes).replaceAll('\ufffd', lostCharacter);
-  }
-}
-
-export function encodeText(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
-}
-
-export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let offset = 0;
-  for (const part of parts) {
-    bytes.set(part, offset);
-    offset += part.length;
-  }
-  return bytes;
+  return decodeUtf8(bytes) ?? decodeLossy(bytes).replaceAll('\ufffd', lostCharacter);
 }
 
 /** The bytes that a JSON array of numbers stands for, if it can be one. */

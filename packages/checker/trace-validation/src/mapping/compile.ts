@@ -55,10 +55,9 @@ export interface Mapping {
  * @throws InputError that names the invalid rule and field
  */
 export function readMapping(text: string, file: string): Mapping {
-  const content = text.replace(/^\ufeff/, '');
-  const fail = createFail(content, file);
-  parseJson(content, { file });
-  const mapping = checkMapping(parseExactly(content, refuseRepeats(fail)), fail);
+  const fail = createFail(text, file);
+  parseJson(text, { file });
+  const mapping = checkMapping(parseExactly(text, refuseRepeats(fail)), fail);
   const { tables = {}, let: values = {}, every: defaults = {}, lines, otherLines = 'count' } = mapping;
   const { spec, constants, model, init, hidden, repeatable, order } = mapping;
   const headerEntries = Object.entries({ spec, constants, model, init, hidden, repeatable, order });
@@ -104,9 +103,9 @@ export function readMapping(text: string, file: string): Mapping {
   );
   checkRules(rules, fail);
   // A line that is an array is one record if any rule indexes into it, and otherwise a list of records.
-  const arraysAreRecords = /"\$(?:"|\[\d)/.test(content);
+  const arraysAreRecords = /"\$(?:"|\[\d)/.test(text);
   const layout = readLayout(mapping, fail);
-  const usesFileName = content.includes('#file');
+  const usesFileName = text.includes('#file');
   return {
     file,
     rules,

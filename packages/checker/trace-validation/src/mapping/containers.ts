@@ -1,7 +1,9 @@
 // The log files of container runtimes: CRI (containerd and CRI-O, under Kubernetes) and Docker's json-file driver.
+
 import type { Json } from '@synod/tla';
+import { concatBytes, encodeText } from '@synod/tla/internal';
 import type { Line } from '../read/split-lines.js';
-import { concatBytes, decodeBytes, encodeText, lostCharacter } from './characters.js';
+import { decodeBytes, lostCharacter } from './characters.js';
 import type { Envelope, Fields } from './envelope.js';
 import type { LineFormat } from './formats.js';
 import { endsInsideMessage, type Message, type PartOf } from './partial-lines.js';

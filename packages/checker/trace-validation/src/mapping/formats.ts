@@ -62,6 +62,7 @@ export function readFormat(json: unknown, mappingPath: string, fail: Fail): Line
   return {
     name: [...new Set(formats.map(({ name }) => name))].join(' or '),
     parse(text) {
+      // In logs that were concatenated, the byte-order marks of the later ones start lines.
       const plain = withoutColours(text).replace(/^\ufeff|[\r\n]{1,4}$/g, '');
       let failure: Parsed = {};
       let isCorrupt = false;

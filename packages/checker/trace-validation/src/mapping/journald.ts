@@ -1,7 +1,9 @@
 // The output of `journalctl -o json`; see journalctl(1) and systemd.journal-fields(7).
+
 import { isArray } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
-import { bytesOf, concatBytes, decodeBytes, encodeText } from './characters.js';
+import { concatBytes, encodeText } from '@synod/tla/internal';
+import { bytesOf, decodeBytes } from './characters.js';
 import type { Envelope, Fields } from './envelope.js';
 import type { Message, PartOf } from './partial-lines.js';
 import type { Rule } from './rule.js';

@@ -1,5 +1,6 @@
 import { lookaheadLength } from '@synod/state-space/core/internal';
-import { InputError } from '@synod/tla';
+import { decodeText } from '@synod/tla';
+import { encodeText, validText } from '@synod/tla/internal';
 import type { Trace } from '../trace.js';
 import { detectFormat } from './any-format.js';
 import { readItf, readTlcTrace } from './checker-traces.js';
@@ -13,23 +14,14 @@ import { TraceParser } from './parser.js';
  * @throws InputError with the file name and, where available, the line number
  */
 export function readExecutionSync(content: Uint8Array | string, file: string): Trace {
-  const head =
-    typeof content === 'string' ? content : new TextDecoder().decode(content.subarray(0, lookaheadLength));
-  const kind = detectFormat(head.slice(0, lookaheadLength), { file });
+  const bytes = typeof content === 'string' ? encodeText(content) : content;
+  const kind = detectFormat(decodeText(bytes.subarray(0, lookaheadLength), { file }), { file });
   if (kind === 'trace') {
     const trace = new TraceParser({ file });
-    trace.push(content);
+    trace.push(bytes);
     return trace.finish();
   }
-  const text = typeof content === 'string' ? content : decode(content, file);
+  const text = validText(decodeText(bytes, { file }), { file });
   if (kind === 'explore') return readExploreResult(text, file);
   return kind === 'itf' ? readItf(text, file) : readTlcTrace(text, file);
-}
-
-function decode(content: Uint8Array, file: string): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(content);
-  } catch (cause) {
-    throw new InputError('encoding', 'the file is not valid UTF-8.', { file }, { cause });
-  }
 }

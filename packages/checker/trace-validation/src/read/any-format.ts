@@ -1,5 +1,6 @@
 import { lookAhead } from '@synod/state-space/core/internal';
-import { type Chunks, InputError, type Place } from '@synod/tla';
+import { type Chunks, decodeText, InputError, type Place } from '@synod/tla';
+import { concatBytes, encodeText, validText } from '@synod/tla/internal';
 import type { Trace } from '../trace.js';
 import { readTrace } from './parser.js';
 import { members } from './scan-json.js';
@@ -31,29 +32,20 @@ const maxDocumentBytes = 64 * 1024 * 1024;
 /**
  * Reads an entire file as text.
  *
- * @throws InputError if it is too long or not UTF-8
+ * @throws InputError if it is too long, or has invalid bytes
  */
 async function readAllText(chunks: Chunks, file: string): Promise<string> {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  const parts: string[] = [];
+  const parts: Uint8Array[] = [];
   let length = 0;
-  const decode = (bytes?: Uint8Array): string => {
-    try {
-      return bytes === undefined ? decoder.decode() : decoder.decode(bytes, { stream: true });
-    } catch (cause) {
-      throw new InputError('encoding', 'the file is not valid UTF-8.', { file }, { cause });
-    }
-  };
   for await (const chunk of chunks) {
     length += chunk.length;
     if (length > maxDocumentBytes) {
       const message = `the file is larger than ${maxDocumentBytes / 1024 / 1024} MiB, which is supported only for traces with one event per line.`;
       throw new InputError('too-long', message, { file });
     }
-    parts.push(typeof chunk === 'string' ? chunk : decode(chunk));
+    parts.push(typeof chunk === 'string' ? encodeText(chunk) : chunk);
   }
-  parts.push(decode());
-  return parts.join('').replace(/^\ufeff/, '');
+  return validText(decodeText(concatBytes(parts), { file }), { file });
 }
 
 /** The supported trace formats. */
@@ -79,7 +71,7 @@ export interface DetectedTrace {
  * @throws InputError `empty` or `unknown-format`
  */
 export async function detectTraceFormat(chunks: Chunks, file: string): Promise<DetectedTrace> {
-  const { head, allChunks } = await lookAhead(chunks);
+  const { head, allChunks } = await lookAhead(chunks, file);
   return { kind: detectFormat(head, { file }), chunks: allChunks };
 }
 
@@ -92,7 +84,7 @@ const headerPattern = /"trace"\s*:\s*\d+\s*[,}]/;
 /** Detects the format from the start of a file; see {@link detectTraceFormat}. */
 export function detectFormat(head: string, place: Place): TraceFormat {
   if (head.trim() === '') throw new InputError('empty', 'the file is empty; expected a trace.', place);
-  const fields = members(head.replace(/^\ufeff/, ''));
+  const fields = members(head);
   const has = (...names: readonly string[]): boolean => fields.some(({ name }) => names.includes(name));
   const isArray = (name: string): boolean => fields.some((f) => f.name === name && head[f.offset] === '[');
   if (has('trace')) return 'trace';

@@ -1,4 +1,5 @@
 import { InputError, type Place } from '@synod/tla';
+import { decodeLossy, decodeUtf8, endsInsideCharacter, transcoderFor } from '@synod/tla/internal';
 
 /** A non-blank line. */
 export interface Line {
@@ -105,11 +106,12 @@ export class LineSplitter {
   /** The complete lines in the buffer, once they are needed. Empty unless they are ASCII. */
   #asciiText: string | undefined;
   readonly #file: string;
-  readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+  readonly #transcode: ReturnType<typeof transcoderFor>;
   readonly #keepsBytes: boolean;
 
   constructor(file: string, keepsBytes = false) {
     this.#file = file;
+    this.#transcode = transcoderFor(file);
     this.#keepsBytes = keepsBytes;
   }
 
@@ -124,7 +126,7 @@ export class LineSplitter {
 
   /** Supplies the next chunk. Call it only after `next` has returned false. */
   setChunk(chunk: Uint8Array | string): void {
-    this.#chunk = typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk;
+    this.#chunk = this.#transcode(chunk);
   }
 
   /** Advances to the next complete line. Returns false if there is none yet. */
@@ -176,14 +178,14 @@ export class LineSplitter {
   /** Decodes the current line. Returns undefined if it is blank. */
   text(): Line | undefined {
     const bytes = this.buffer.subarray(this.from, this.to);
-    const text = this.#decode(bytes);
+    const text = decodeUtf8(bytes);
     return text === undefined ? this.#invalidLine(bytes, false) : this.#lineOf(text, false);
   }
 
   /** Like `text`, but faster. No part of the result should be kept, because it holds on to the lines around it. */
   transientText(): Line | undefined {
     if (this.#asciiText === undefined) {
-      const text = this.#decode(this.buffer.subarray(0, this.#completeEnd));
+      const text = decodeUtf8(this.buffer.subarray(0, this.#completeEnd));
       this.#asciiText = text?.length === this.#completeEnd ? text : '';
     }
     return this.#asciiText === ''
@@ -193,36 +195,27 @@ export class LineSplitter {
 
   #invalidLine(bytes: Uint8Array, isUnterminated: boolean): Line {
     if (!this.#keepsBytes) throw encodingError(this.place());
-    const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+    const text = decodeLossy(bytes);
     return { text, place: this.place(), isUnterminated, bytes: bytes.slice() };
   }
 
   /** Returns the unterminated last line, if there is one. Call it after the last chunk. */
   end(): readonly Line[] {
+    // What the transcoder has held back contains no newline.
+    this.#chunk = this.#transcode();
+    if (this.#chunk.length > 0) this.#fill();
     if (this.#length === 0) return [];
     this.line += 1;
     const bytes = this.buffer.subarray(0, this.#length);
-    // An incomplete UTF-8 sequence means that the line is truncated. Appending U+FFFD keeps it from parsing as JSON.
-    const complete = this.#decode(bytes);
-    const decoded = complete ?? this.#decode(bytes, { stream: true });
-    if (decoded === undefined) return [this.#invalidLine(bytes, true)];
-    const text = complete ?? `${decoded}\ufffd`;
+    // An incomplete last character means that the line is truncated. Its U+FFFD keeps it from parsing as JSON.
+    const text = decodeUtf8(bytes) ?? (endsInsideCharacter(bytes) ? decodeLossy(bytes) : undefined);
+    if (text === undefined) return [this.#invalidLine(bytes, true)];
     const line = this.#lineOf(text, true);
     return line === undefined ? [] : [line];
   }
 
   #lineOf(text: string, isUnterminated: boolean): Line | undefined {
-    // Drop the byte order mark that some editors write.
-    const content = this.line === 1 && text.startsWith('\ufeff') ? text.slice(1) : text;
-    return content.trim() === '' ? undefined : { text: content, place: this.place(), isUnterminated };
-  }
-
-  #decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string | undefined {
-    try {
-      return this.#decoder.decode(bytes, options);
-    } catch {
-      return undefined;
-    }
+    return text.trim() === '' ? undefined : { text, place: this.place(), isUnterminated };
   }
 }
 

@@ -101,20 +101,15 @@ describe('readConfiguration', () => {
     const file = join(dir, 'cluster.json');
     const text = JSON.stringify({ cluster: 'sénat', nodes }, undefined, 2).replaceAll('\n', '\r\n');
     const littleEndian = Buffer.from(`\uFEFF${text}`, 'utf16le');
-    const written = [
-      text,
-      `\uFEFF${text}`,
-      littleEndian,
-      Buffer.from(littleEndian).swap16(),
-      littleEndian.subarray(2),
-    ];
+    const written = [text, `\uFEFF${text}`, littleEndian, Buffer.from(littleEndian).swap16()];
     for (const bytes of written) {
       writeFileSync(file, bytes);
       expect(readConfiguration(file)).toEqual(parseConfiguration(text, file));
     }
-    expect(parseConfiguration(`\uFEFF${text}`, file)).toEqual(parseConfiguration(text, file));
+    writeFileSync(file, littleEndian.subarray(2));
+    expect(() => readConfiguration(file)).toThrow('UTF-16 without a byte-order mark');
     writeFileSync(file, text, 'latin1');
-    expect(() => readConfiguration(file)).toThrow(`${file}: the file must be encoded in UTF-8.`);
+    expect(() => readConfiguration(file)).toThrow(`${file}: line 2: this line has bytes that are not valid`);
     rmSync(dir, { recursive: true });
   });
 

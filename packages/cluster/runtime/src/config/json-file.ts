@@ -1,4 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
+import { decode, requireValid } from '@synod/text/internal';
 import type * as z from 'zod';
 import { RuntimeError } from '../error.js';
 
@@ -12,7 +13,7 @@ const maxFileBytes = 1_048_576;
  */
 export function readJsonText(file: string): string {
   try {
-    return readAtMost(file, maxFileBytes);
+    return requireValid(readAtMost(file, maxFileBytes), encodingError);
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
     const reason = code === 'ENOENT' ? 'no such file' : message;
@@ -38,8 +39,7 @@ export function parseJson<T>(text: string, schema: z.ZodType<T>, file: string): 
 
 function parseJsonText(text: string, file: string): unknown {
   try {
-    // The caller may have left a byte-order mark in the text.
-    return JSON.parse(text.replace(/^\uFEFF/, ''));
+    return JSON.parse(text);
   } catch (cause) {
     // The message may quote control characters from the file.
     return rejectConfiguration(
@@ -73,8 +73,7 @@ export function rejectConfiguration(file: string, problem: string, cause?: unkno
 }
 
 /**
- * Reads a text file that starts with an ASCII character, as JSON and PEM do. It reads in chunks, because the file may
- * be a pipe, or a device such as /dev/zero.
+ * Reads a text file in chunks, because it may be a pipe, or a device such as /dev/zero.
  *
  * @throws Error if the file is unreadable or larger than `maxBytes`; the message omits the file name
  */
@@ -87,21 +86,12 @@ export function readAtMost(file: string, maxBytes: number): string {
       read = readSync(descriptor, bytes, length, bytes.length - length, null);
     }
     if (length > maxBytes) throw new Error(`the file is larger than ${maxBytes} bytes`);
-    return decodeText(bytes.subarray(0, length));
+    return decode(bytes.subarray(0, length), encodingError);
   } finally {
     closeSync(descriptor);
   }
 }
 
-/** Decodes UTF-8, or UTF-16 as Windows programs write it. The first character must be ASCII. */
-function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittleEndian = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
-  const encoding = isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8';
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    throw new Error('the file must be encoded in UTF-8');
-  }
+function encodingError(message: string, line: number): Error {
+  return new Error(`line ${line}: ${message}`);
 }

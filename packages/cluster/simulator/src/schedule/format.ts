@@ -1,4 +1,5 @@
 import { type Cluster, type LearningMode, type Quorums, validateCluster } from '@synod/roles';
+import { requireValid } from '@synod/text/internal';
 import { ScheduleError } from '../errors.js';
 import type { MachineMove } from '../simulation/node.js';
 import { expectString, type FieldReader, fieldReader } from './field-reader.js';
@@ -22,8 +23,9 @@ interface ParsedSchedule {
 }
 
 export function parseSchedule(text: string): ParsedSchedule {
-  // Editors may add a byte-order mark and blank lines.
-  const lines = text.replace(/^\uFEFF/, '').split('\n');
+  const lines = requireValid(text, (message, line) => new ScheduleError('json', `${message}.`, line)).split(
+    '\n',
+  );
   const [first, ...rest] = Array.from(lines, (line, i) => ({ line, lineNumber: i + 1 })).filter(
     ({ line }) => line.trim() !== '',
   );

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
+import { readTextSync } from '@synod/tla/node';
 
 /**
  * Returns the repository root, the only place where GitHub looks for workflows. Outside a repository, returns `dir`.
@@ -46,7 +47,7 @@ function toInstallArgument(specifier: string, directory: string, root: string): 
 function readSynodDependency(file: string): string | undefined {
   if (!existsSync(file)) return undefined;
   try {
-    const manifest = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) as Manifest | null;
+    const manifest = JSON.parse(readTextSync(file)) as Manifest | null;
     return manifest?.devDependencies?.['synod'] ?? manifest?.dependencies?.['synod'];
   } catch {
     // npm reports an invalid manifest itself. Here it only means that the source is unknown.

@@ -1,8 +1,9 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { PaxosView, TraceHeader } from '@synod/conformance/internal';
 import { openProject } from '@synod/models/internal';
 import { type PageContent, toValidatedTrace } from '@synod/page';
 import { isMapping } from '@synod/page/internal';
+import { readTextSync } from '@synod/tla/node';
 import { concludeTraces, hasObservedTrace, traceFiles } from '@synod/validate/internal';
 import { withOriginalLogLines } from './logged-lines.js';
 
@@ -13,9 +14,7 @@ export async function paxosContent(
 ): Promise<PageContent | undefined> {
   const files = paths.filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
   if (files.some((file) => /\.(?:tla|cfg)$/.test(file))) return undefined;
-  const map = files.find(
-    (name) => name.endsWith('.json') && isMapping({ name, text: readFileSync(name, 'utf8') }),
-  );
+  const map = files.find((name) => name.endsWith('.json') && isMapping({ name, text: readTextSync(name) }));
   // The page itself reports an invalid mapping.
   if (!(await hasObservedTrace(files, map, isPaxosKit).catch(() => false))) return undefined;
   const traces = args.filter((path) => path !== map);

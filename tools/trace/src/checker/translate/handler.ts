@@ -2,8 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { translateModule } from '@synod/compiler/node/internal';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, describeFileError, formatError, InputError } from '@synod/tla';
-import { detectEncoding, withExcerpt } from '@synod/tla/internal';
+import { withExcerpt } from '@synod/tla/internal';
 import { editFile } from '../../terminal/write-output.js';
+import { withChangedLines } from './changed-lines.js';
 
 /** Options of `synod translate`. */
 export interface TranslateFlags {
@@ -50,7 +51,7 @@ async function translateFile(file: string, { check, force }: TranslateFlags): Pr
     throw new InputError('pluscal', `${states.edited}. To discard the edits, pass --force`, { file });
   if (!bytes.equals(await readModule(file)))
     throw new InputError('pluscal', 'the file changed while it was being translated', { file });
-  await editFile(file, encodeLike(bytes, result.text));
+  await editFile(file, withChangedLines(bytes, text, result.text));
   console.log(`${file}: translated`);
   const declaration = /^CONSTANT defaultInitValue\b/m;
   if (declaration.test(result.text) && !declaration.test(text))
@@ -70,11 +71,4 @@ async function readModule(file: string): Promise<Buffer> {
       { cause },
     );
   });
-}
-
-/** Encodes text with the encoding and the byte-order mark of the original. */
-function encodeLike(original: Buffer, text: string): Buffer {
-  const { name, bomLength } = detectEncoding(original);
-  const content = Buffer.from(text, name === 'utf-8' ? 'utf8' : 'utf16le');
-  return Buffer.concat([original.subarray(0, bomLength), name === 'utf-16be' ? content.swap16() : content]);
 }

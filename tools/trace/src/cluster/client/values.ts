@@ -1,5 +1,6 @@
 import type { Transaction } from '@synod/services';
 import { InputError, parseJson } from '@synod/tla';
+import { decodeUtf8, validText } from '@synod/tla/internal';
 
 /** Parses a value from the command line. */
 export function parseValue(text: string, isBase64: boolean | undefined): string | Buffer {
@@ -8,15 +9,6 @@ export function parseValue(text: string, isBase64: boolean | undefined): string 
   // Node silently skips characters that are not valid base64.
   if (bytes.toString('base64').replace(/=+$/, '') === text.replace(/=+$/, '')) return bytes;
   throw new InputError('base64', `"${text}" is not valid base64.`);
-}
-
-/** Decodes UTF-8, or returns undefined if the bytes are not valid UTF-8. */
-export function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Encodes bytes for JSON output: as a string, or as `{ "base64": … }` if they are not valid UTF-8. */
@@ -42,12 +34,13 @@ export function parseInteger(text: string, name: string): number {
 export function readTransaction(text: string, file: string): Transaction {
   const location = { file: file === '-' ? 'standard input' : file };
   try {
-    return JSON.parse(text, (_, value: unknown) => {
+    return JSON.parse(validText(text, location), (_, value: unknown) => {
       if (typeof value !== 'object' || value === null || !('base64' in value)) return value;
       return parseValue(String(value.base64), true);
     }) as Transaction;
   } catch (cause) {
-    if (cause instanceof InputError) throw new InputError(cause.code, cause.message, location);
+    if (cause instanceof InputError)
+      throw new InputError(cause.code, cause.message, { ...cause.place, ...location });
     // Parse again with parseJson, whose error gives the line number and the reason.
     parseJson(text, location);
     throw cause;

@@ -7,17 +7,11 @@ import type {
 } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
+import { decodeUtf8 } from '@synod/tla/internal';
 import { readBytesSync } from '@synod/tla/node';
 import { printResult, resultJson, successJson } from '../../terminal/json-result.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
-import {
-  bytesToJson,
-  decodeUtf8,
-  formatBytes,
-  parseInteger,
-  parseValue,
-  readTransaction,
-} from '../client/values.js';
+import { bytesToJson, formatBytes, parseInteger, parseValue, readTransaction } from '../client/values.js';
 import { isServiceError } from '../user-errors.js';
 
 /** The union of the options of all `synod kv` subcommands. */

@@ -9,7 +9,8 @@ import {
   textOf,
   usedBy,
 } from '@synod/course/internal';
-import { decodeText, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { readTextSync } from '@synod/tla/node';
 
 /** The learner's copy of the course. */
 export class CourseDirectory {
@@ -57,8 +58,9 @@ export class CourseDirectory {
     const files: { [name: string]: string } = {};
     for (const file of [exercise.file, ...Object.keys(exercise.given)]) {
       try {
-        files[file] = decode(readFileSync(this.#pathOf(exercise, file)), file);
-      } catch {
+        files[file] = readTextSync(this.#pathOf(exercise, file));
+      } catch (error) {
+        if (error instanceof InputError) throw error;
         // Some editors remove a file while they save it. The grader reports an answer that stays missing.
       }
     }
@@ -109,15 +111,6 @@ export class CourseDirectory {
 
   #pathOf({ number, name }: NumberedExercise, file: string): string {
     return join(this.#dir, 'exercises', `${number}-${name}`, file);
-  }
-}
-
-/** A comment in a legacy encoding must not make an answer unreadable. */
-function decode(bytes: Buffer, file: string): string {
-  try {
-    return decodeText(bytes, { file });
-  } catch {
-    return bytes.toString('latin1');
   }
 }
 

@@ -25,7 +25,7 @@ export interface Result extends Grade {
 const heapLimitMb = 1024;
 
 /** The release that wrote a TypeScript file may have worded its opening comment differently. */
-const withoutTask = (text: string): string => text.replace(/^\ufeff?(?:\/\/.*\r?\n)+/, '');
+const withoutTask = (text: string): string => text.replace(/^(?:\/\/.*\r?\n)+/, '');
 
 export const digestOf = (files: Files): string =>
   createHash('sha256').update(JSON.stringify(files)).digest('hex');

@@ -77,7 +77,7 @@ it.each([
     gzip: await check(file(gzipSync(text))),
     'standard input': summary(JSON.parse((await validate(['-', '--json'], { input: text })).stdout)),
     pipe: await check(pipe(text)),
-    'compressed UTF-16 in a pipe': await check(pipe(gzipSync(Buffer.from(text, 'utf16le')))),
+    'compressed UTF-16 in a pipe': await check(pipe(gzipSync(Buffer.from(`\ufeff${text}`, 'utf16le')))),
     'followed file': await check(file(text), { follow: true, signal }),
     'followed gzip': await check(file(gzipSync(text)), { follow: true }),
     'followed pipe': await check(followedPipe(text), { follow: true }),

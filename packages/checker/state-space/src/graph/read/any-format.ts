@@ -53,7 +53,7 @@ export interface RecognisedGraph {
  * @throws InputError `empty` or `unknown-format`
  */
 export async function recogniseGraph(chunks: Chunks, file?: string): Promise<RecognisedGraph> {
-  const { head, allChunks } = await lookAhead(chunks);
+  const { head, allChunks } = await lookAhead(chunks, file);
   return { kind: detectKind(head, { file }), chunks: allChunks };
 }
 

@@ -10,6 +10,7 @@ import {
   type TlaValue,
   type TraceStep,
 } from '@synod/tla';
+import { validText } from '@synod/tla/internal';
 import type { ExportedGraph, GraphSource, ParsedLabel } from '../exported-graph.js';
 import { createBehaviourGraphBuilder } from './error-traces.js';
 import {
@@ -75,7 +76,7 @@ async function readAllText(chunks: Chunks, location: Place): Promise<string> {
     }
     parts.push(part);
   }
-  return decodeText(Buffer.concat(parts), location);
+  return validText(decodeText(Buffer.concat(parts), location), location);
 }
 
 /**

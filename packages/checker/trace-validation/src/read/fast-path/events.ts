@@ -1,7 +1,7 @@
 import { TupleTable } from '@synod/spec';
 import type { Observation, Pattern } from '@synod/state-space/internal';
 import { ByteMemo, type ByteSpan, hashBytes, type Json, type Place } from '@synod/tla';
-import { droppedPaths } from '@synod/tla/internal';
+import { decodeUtf8, droppedPaths } from '@synod/tla/internal';
 import { readPattern } from '../../pattern/read.js';
 import type { EventParameters, EventPayload, TraceEvent } from '../../trace.js';
 import { entryOverhead } from '../bounded-cache.js';
@@ -66,7 +66,6 @@ export class FastEventParser {
   readonly #tuples = new TupleTable(4);
   readonly #tuple = new Int32Array(4);
   readonly #span: ByteSpan = { end: 0, hash: 0 };
-  readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   #uncachedCount = 0;
 
   /** Returns the payload ID of the line from `start` to `end`, or -1 if it needs a full parse. */
@@ -236,7 +235,8 @@ export class FastEventParser {
     const cachedId = this.#values.find(bytes, start, span);
     if (cachedId >= 0) return this.#values.at(cachedId);
     try {
-      const text = this.#decoder.decode(bytes.subarray(start, span.end));
+      const text = decodeUtf8(bytes.subarray(start, span.end));
+      if (text === undefined) return undefined;
       const json = JSON.parse(text) as Json;
       if (mayRepeatKeys(text, json)) return undefined;
       // A long fraction may have been rounded to an integer.
@@ -255,7 +255,7 @@ export class FastEventParser {
   #isIgnorable(bytes: Uint8Array, field: number): boolean {
     const text = bytes.subarray(this.#fields.starts[field], (this.#fields.spans[field] as ByteSpan).end);
     try {
-      return droppedPaths(JSON.parse(this.#decoder.decode(text))).length === 0;
+      return droppedPaths(JSON.parse(decodeUtf8(text) ?? '')).length === 0;
     } catch {
       return false;
     }
