@@ -193,6 +193,9 @@ importers:
       '@bomb.sh/tab':
         specifier: 0.0.24
         version: 0.0.24(cac@7.1.1)(commander@15.1.0)
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0
       '@msgpack/msgpack':
         specifier: 3.1.3
         version: 3.1.3
@@ -236,8 +239,8 @@ importers:
         specifier: 3.35.1
         version: 3.35.1
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
 
   packages/checker/compiler:
     dependencies:
@@ -366,8 +369,8 @@ importers:
         specifier: workspace:*
         version: link:../trace-validation
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
 
   packages/checker/prover:
     dependencies:
@@ -484,8 +487,8 @@ importers:
         specifier: 2.14.0
         version: 2.14.0
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
     devDependencies:
       '@synod/testing':
         specifier: workspace:*
@@ -562,8 +565,8 @@ importers:
         specifier: 10.4.0
         version: 10.4.0
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
 
   packages/cluster/services:
     dependencies:
@@ -583,8 +586,8 @@ importers:
         specifier: 8.8.1
         version: 8.8.1
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
     devDependencies:
       '@synod/conformance':
         specifier: workspace:*
@@ -985,8 +988,8 @@ importers:
         specifier: 5.0.1
         version: 5.0.1
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
     devDependencies:
       '@synod/linearizable':
         specifier: workspace:*
@@ -1459,8 +1462,8 @@ importers:
         specifier: 3.35.1
         version: 3.35.1
       zod:
-        specifier: 4.7.4
-        version: 4.7.4
+        specifier: 4.7.3
+        version: 4.7.3
     devDependencies:
       '@hpcc-js/wasm-graphviz':
         specifier: 1.32.1
@@ -4096,9 +4099,6 @@ packages:
   zod@4.7.3:
     resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
 
-  zod@4.7.4:
-    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
-
 snapshots:
 
   '@andrewbranch/untar.js@1.0.4': {}
@@ -6315,5 +6315,3 @@ snapshots:
       async-mutex: 0.3.2
 
   zod@4.7.3: {}
-
-  zod@4.7.4: {}
