@@ -9,7 +9,7 @@ import { openReconfigurableLog, type ReconfigurableLog } from './configuration/r
 import { barrierError, lengthError, outcomeError } from './errors.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
-import { recoveryPointOf } from './recovery/recovery-point.js';
+import type { ApplicationOptions, ServiceLogOptions } from './service-options.js';
 import type { BallotPosition, LogStatus } from './status.js';
 import { type MemberDisk, memoryMemberDisk, openMemberDisk } from './storage/member-disk.js';
 import { logTraceGap, warnOfTraceGap } from './trace/segment-writer.js';
@@ -82,6 +82,19 @@ const defaultMaxUnreadBytes = 67_108_864;
  */
 export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   checkLogOptions(options);
+  return startLog(options);
+}
+
+/** Like `openLog`, for `replicate`. */
+export async function openServiceLog(
+  options: LogOptions,
+  application: ApplicationOptions,
+): Promise<ReplicatedLog> {
+  checkLogOptions(options);
+  return startLog({ ...options, ...application });
+}
+
+async function startLog(options: ServiceLogOptions): Promise<ReplicatedLog> {
   const { unread: maxUnreadBytes = defaultMaxUnreadBytes } = options;
   // Undefined while the node waits to be added.
   let replicatedLog: ReconfigurableLog | undefined;
@@ -100,14 +113,14 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
   options.metrics?.connections(transport.statistics);
-  const applyStream = new ApplyStream(maxUnreadBytes, recoveryPointOf(options));
+  const applyStream = new ApplyStream(maxUnreadBytes, options.recoveryPoint);
   const traceQueue = options.rotatingTrace && (await startTraceQueue(options.rotatingTrace, options.id));
   const shutdown = createShutdown({
     idle: async () => replicatedLog?.idle(),
     async close(isFailure) {
       const reason = isFailure ? { error: failure } : undefined;
       try {
-        await recoveryPointOf(options)?.close();
+        await options.recoveryPoint?.close();
         await replicatedLog?.stop(reason);
       } finally {
         const error = await traceQueue?.close();

@@ -22,3 +22,11 @@ test('the channel of a custom transport may be sealed', async () => {
   onTestFinished(() => log.stop());
   await expect(log.propose(Uint8Array.of(1))).resolves.toBe(1);
 });
+
+test.each(['format', 'recoveryPoint', 'joinGuard', 'applicationRecords'])(
+  'the internal option %s is unknown to openLog',
+  async (name) => {
+    const opening = openLog({ id: 'a1', members: ['a1'], [name]: {} });
+    await expect(opening).rejects.toMatchObject({ code: 'unknown-option' });
+  },
+);

@@ -1,6 +1,17 @@
 import { EventEmitter } from 'node:events';
-import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
-import { type RecoveryPoint, reclaimSpace } from '@synod/log/internal';
+import {
+  type Configuration,
+  LogError,
+  type LogOptions,
+  type MemberChange,
+  type ReplicatedLog,
+} from '@synod/log';
+import {
+  type ApplicationOptions,
+  openServiceLog,
+  type RecoveryPoint,
+  reclaimSpace,
+} from '@synod/log/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
 import { noQuorumError, quarantinedError, ServiceError } from './protocol/errors.js';
@@ -137,12 +148,16 @@ export async function openMember<Command, Result, Query, Reply>(
   const monitor = monitorHealth(options);
   const clients = trackClients();
   const tracing = traceDigests(options, state, trace);
-  const log = await openLog({
+  const applicationOptions: ApplicationOptions = {
+    format: machine.format,
+    recoveryPoint: point,
+    joinGuard: versions.joinGuard(() => service?.readBarrier()),
+    applicationRecords: trace,
+  };
+  const memberOptions: LogOptions = {
     log: warnOperator,
     ...logOptions,
     ...tracing.logOptions,
-    ...versions.logOptions(() => service?.readBarrier()),
-    ...machine.logOptions,
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
@@ -153,7 +168,8 @@ export async function openMember<Command, Result, Query, Reply>(
       clients.register(respond, disconnected);
       if (service !== undefined) handleRequest(service, request, respond, disconnected, flow);
     },
-  }).catch((error: unknown) => {
+  };
+  const log = await openServiceLog(memberOptions, applicationOptions).catch((error: unknown) => {
     healthServer?.close();
     throw error;
   });

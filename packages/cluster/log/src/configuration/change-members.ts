@@ -6,7 +6,6 @@ import { rejectUnknownOptions } from '@synod/runtime/internal';
 import { LogError } from '../errors.js';
 import { timingOf } from '../timing.js';
 import { type Configuration, encodeConfiguration, type MemberChange } from './configuration.js';
-import { joinGuardOf } from './join-guard.js';
 import { fetchStatus } from './probe-peers.js';
 import { currentConfiguration, type ReconfigurationState } from './state.js';
 import { nextConfiguration } from './validate-change.js';
@@ -66,7 +65,7 @@ export async function changeMembers(
     const eligible = [id, ...reachable].filter((member) => !quarantined.includes(member));
     return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, eligible) });
   };
-  const guard = joinGuardOf(options);
+  const guard = options.joinGuard;
   const isNewVoter = joiner !== undefined && joiner.disk !== members[change.id]?.disk;
   return guard && isNewVoter ? guard.admit(change.id, joiner.supportedMachineVersion, propose) : propose();
 }

@@ -1,8 +1,3 @@
-import type { LogOptions } from '../options.js';
-
-/** The key of a `JoinGuard` among the options of a log. */
-export const joinGuard: unique symbol = Symbol('join guard');
-
 /** Lets the application keep out a node that could not apply the log. */
 export interface JoinGuard {
   /** The version of the application, which this node reports while it waits to be added. */
@@ -13,8 +8,4 @@ export interface JoinGuard {
    * @param version the version that the node reports. Releases up to 1.1.0 report none
    */
   admit<T>(id: string, version: number | undefined, change: () => Promise<T>): Promise<T>;
-}
-
-export function joinGuardOf(options: LogOptions): JoinGuard | undefined {
-  return (options as { readonly [joinGuard]?: JoinGuard })[joinGuard];
 }

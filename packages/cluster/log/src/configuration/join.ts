@@ -1,7 +1,8 @@
 import { clusterOf } from '@synod/roles';
 import { type NodeLog, type Transport, tcpTransport } from '@synod/runtime';
 import { decodeRequest, encodeResponse } from '../client/wire.js';
-import { type LogOptions, parseMemberAddress } from '../options.js';
+import { parseMemberAddress } from '../options.js';
+import type { ServiceLogOptions } from '../service-options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import { tcpLimits } from '../transport.js';
 import type { ConfigurationStart } from './configuration.js';
@@ -28,7 +29,7 @@ const pollMs = { normal: 250, fast: 20, fastFor: 3000 };
  * @returns undefined if the node is an initial member of a new cluster
  */
 export async function waitToJoin(
-  options: LogOptions,
+  options: ServiceLogOptions,
   disk: MemberDisk,
   log: NodeLog,
 ): Promise<JoinResult | undefined> {

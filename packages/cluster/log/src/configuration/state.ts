@@ -1,18 +1,18 @@
 import type { NodeId } from '@synod/roles';
 import { type ByteRequestHandler, type NodeLog, RuntimeError, type Transport } from '@synod/runtime';
 import type { ApplyStream } from '../apply/stream.js';
-import type { LogOptions, Members } from '../options.js';
+import type { Members } from '../options.js';
+import type { ServiceLogOptions } from '../service-options.js';
 import type { LogStatus } from '../status.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import type { TraceQueue } from '../trace/trace-queue.js';
 import type { Configuration, ConfigurationStart } from './configuration.js';
-import { joinGuardOf } from './join-guard.js';
 import { clusterIdentity } from './probe-peers.js';
 import type { SealedLog } from './replay.js';
 import type { RunningMember } from './run.js';
 
 export interface ReconfigurableLogOptions {
-  readonly options: LogOptions;
+  readonly options: ServiceLogOptions;
   readonly members: Members;
   /** The transport for the first configuration. It is never started if the node begins in a later one. */
   readonly transport: Transport;
@@ -88,10 +88,10 @@ export function statusOf(state: ReconfigurationState): LogStatus {
   return { ...member.status, disk, startIndex, ...(identity !== '' && { identity }), members };
 }
 
-export function waitingStatus(options: LogOptions, cluster: string, disk: string): LogStatus {
+export function waitingStatus(options: ServiceLogOptions, cluster: string, disk: string): LogStatus {
   const progress = { ballot: -1, index: 0, applied: 0, slot: 0, snapshot: 0 };
   const role = { role: 'follower', leader: undefined, joining: {} } as const;
-  const guard = joinGuardOf(options);
+  const guard = options.joinGuard;
   const version = guard && { supportedMachineVersion: guard.version };
   return { member: options.id, cluster, configuration: 0, disk, ...progress, ...role, ...version };
 }

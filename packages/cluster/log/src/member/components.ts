@@ -4,7 +4,6 @@ import { quorumSystem } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
 import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
-import { recoveryPointOf } from '../recovery/recovery-point.js';
 import { SnapshotManager } from '../snapshots/manager.js';
 import { commandBytesOf, marginOf, noSpaceError } from '../snapshots/space.js';
 import { logDirectoryOf } from '../storage/member-disk.js';
@@ -116,14 +115,14 @@ function recoverReplica({
   };
   const channel = traceQueue.channel(configuration);
   const context = { id, cluster, configuration, priorCommands, channel, log, ...state };
-  return { recorder: new RotatingTrace(rotatingTrace, context), ...opened };
+  return { recorder: new RotatingTrace(rotatingTrace, context, options.applicationRecords), ...opened };
 }
 
 function monitorDiskSpace(
   { cluster, options, freeBytes, log, applyStream }: MemberOptions,
   { versions, snapshots }: Pick<Components, 'versions' | 'snapshots'>,
 ): DiskSpaceMonitor {
-  const point = recoveryPointOf(options);
+  const point = options.recoveryPoint;
   return createDiskSpaceMonitor({
     id: options.id,
     freeBytes: freeBytes,
@@ -145,7 +144,7 @@ function freeBytesOf({ freeBytes }: MemberOptions): Promise<number> {
 
 /** The disk is measured only periodically, and the files of a recovery point give way to a snapshot. */
 async function makeRoomFor(context: MemberOptions, bytes: number): Promise<void> {
-  const point = recoveryPointOf(context.options);
+  const point = context.options.recoveryPoint;
   if (point === undefined) return;
   const free = await freeBytesOf(context);
   const missingBytes = bytes + marginOf(free) - free;
@@ -169,7 +168,7 @@ function createSnapshotManager(
   return new SnapshotManager({
     store,
     host,
-    recovery: { point: recoveryPointOf(options), configuration: context.configuration },
+    recovery: { point: options.recoveryPoint, configuration: context.configuration },
     serialize: snapshot,
     isConcurrent: options.snapshotAside === true,
     thresholdBytes: snapshotEvery,
@@ -209,7 +208,7 @@ export function createComponents(
   const { cluster, options, store, handshake, log, fail } = context;
   const { id } = options;
   const { recorder, replica, start } = recoverReplica(context);
-  const format = new FormatVersion(options, store, log);
+  const format = new FormatVersion(options.format, store, log);
   const versions = createVersionTracker(
     cluster.acceptors.filter((other) => other !== id),
     (other, message) => peers.send(other, message),

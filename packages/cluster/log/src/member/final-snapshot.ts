@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { recoveryPointOf } from '../recovery/recovery-point.js';
 import { timingOf } from '../timing.js';
 import { type Components, hasState } from './components.js';
 import type { MemberOptions } from './options.js';
@@ -28,7 +27,7 @@ export class FinalSnapshot {
 
   /** Whether the replica must get no messages or ticks: from this snapshot on, until the next start has examined it. */
   get isDetached(): boolean {
-    return this.#phase === 'detached' || recoveryPointOf(this.#context.options)?.isPaused === true;
+    return this.#phase === 'detached' || this.#context.options.recoveryPoint?.isPaused === true;
   }
 
   /** Call it for each message from a peer. @returns false if the message must be dropped */

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { readSegmentHeader } from '../storage/member-disk.js';
 import { openLogStorage } from '../storage/open.js';
 import { listLogFiles } from '../storage/recover.js';
-import { FormatVersion, formatOption } from './format.js';
+import { FormatVersion } from './format.js';
 
 /** A vote for a command whose only byte is the format version that it needs. */
 function vote(slot: number, format = 1): LogRecord {
@@ -31,7 +31,7 @@ async function start(disk: MemoryDisk, segmentBytes?: number) {
     ofState: () => state.format,
     isSwitching: () => state.isSwitching,
   };
-  const format = new FormatVersion(formatOption(application), store, ({ fields }) => lines.push(fields));
+  const format = new FormatVersion(application, store, ({ fields }) => lines.push(fields));
   const append = (...records: LogRecord[]) => {
     format.beforeAppend(records);
     store.append(records);

@@ -3,13 +3,6 @@ import type { NodeLog } from '@synod/runtime';
 import { type FormatStore, isFormatStore } from '../storage/format.js';
 import type { LogStore } from '../store.js';
 
-const key = Symbol('application format');
-
-/** Options to add to those of `openLog`. */
-export function formatOption(format: ApplicationFormat): object {
-  return { [key]: format };
-}
-
 /** The format versions of an application's data. A release needs at least that record version to read it. */
 export interface ApplicationFormat {
   /** It is called for every command, before that is stored, so it must be fast and never throw. */
@@ -36,8 +29,8 @@ export class FormatVersion {
   #raisedSlot = -1;
   #reported = '1 1.0.0';
 
-  constructor(options: object, store: LogStore, log: NodeLog) {
-    this.#application = (options as { readonly [key]?: ApplicationFormat })[key];
+  constructor(application: ApplicationFormat | undefined, store: LogStore, log: NodeLog) {
+    this.#application = application;
     this.#store = isFormatStore(store) ? store : undefined;
     this.#log = log;
     const { segment = 1, format = 1 } = this.#store?.format ?? {};

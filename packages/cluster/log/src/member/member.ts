@@ -1,7 +1,6 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import { onDisconnect } from '@synod/runtime/internal';
-import { recoveryPointOf } from '../recovery/recovery-point.js';
 import type { BallotPosition, MemberStatus } from '../status.js';
 import { purged } from '../storage/purge.js';
 import { timingOf } from '../timing.js';
@@ -193,7 +192,7 @@ async function requestSnapshots(
   if (isWanted || (await snapshots.shouldRetry())) applyStream.takeSnapshot();
   // A paused member applies no deletions, so only a peer's smaller snapshot can free its data. But that would end a
   // recovery point, which a doubt may need.
-  const hasDoubt = recoveryPointOf(options)?.notes.doubt !== undefined;
+  const hasDoubt = options.recoveryPoint?.notes.doubt !== undefined;
   if (diskSpace.isPausedForSpace && !hasDoubt && !host.isStopped)
     for (const peer of peerIds) peers.send(peer, { type: 'want' });
 }

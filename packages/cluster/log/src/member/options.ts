@@ -1,13 +1,14 @@
 import type { NodeLog } from '@synod/runtime';
 import type { Handshake, ObservedChannel } from '@synod/runtime/internal';
 import type { ApplyStream } from '../apply/stream.js';
-import type { LogOptions, Members } from '../options.js';
+import type { Members } from '../options.js';
+import type { ServiceLogOptions } from '../service-options.js';
 import type { LogStore } from '../store.js';
 import type { TraceQueue } from '../trace/trace-queue.js';
 
 /** The dependencies of a member for one membership configuration. */
 export interface MemberOptions extends Pick<Members, 'cluster'> {
-  readonly options: LogOptions;
+  readonly options: ServiceLogOptions;
   /** The configuration number. */
   readonly configuration: number;
   readonly store: LogStore;

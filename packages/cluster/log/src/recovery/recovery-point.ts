@@ -479,15 +479,3 @@ export class RecoveryPoint {
     return done;
   }
 }
-
-/** A symbol keeps the option out of the public API, and survives a copy of the options. */
-const key = Symbol('recovery point');
-
-/** Options to add to those of `openLog`. The caller must `load` the recovery point, and then clear `isPaused`. */
-export function recoveryPointOption(point: RecoveryPoint | undefined): object {
-  return { [key]: point };
-}
-
-export function recoveryPointOf(options: object): RecoveryPoint | undefined {
-  return (options as { readonly [key]?: RecoveryPoint })[key];
-}

@@ -1,4 +1,3 @@
-import type { RotatingTraceOptions } from '../options.js';
 import { ReadResponses } from './read-responses.js';
 
 type WriteRecord = (action: string, fields: string) => void;
@@ -45,21 +44,4 @@ export class ApplicationRecords {
   flush(): void {
     for (const flush of this.#flushes) flush();
   }
-}
-
-/** A symbol keeps the option out of the public API, and survives a copy of the options. */
-const key = Symbol('application records');
-
-type Options = RotatingTraceOptions & { readonly [key]?: ApplicationRecords };
-
-export function withApplicationRecords(
-  options: RotatingTraceOptions,
-  records: ApplicationRecords,
-): RotatingTraceOptions {
-  const extended: Options = { ...options, [key]: records };
-  return extended;
-}
-
-export function applicationRecordsOf(options: RotatingTraceOptions): ApplicationRecords | undefined {
-  return (options as Options)[key];
 }

@@ -6,7 +6,7 @@ import type { NodeLog } from '@synod/runtime';
 import type { SyncMethod } from '@synod/runtime/internal';
 import type { RotatingTraceOptions } from '../options.js';
 import type { SyncSource, WrittenRecords } from '../storage/sync-report.js';
-import { type ApplicationRecords, applicationRecordsOf } from './application-records.js';
+import type { ApplicationRecords } from './application-records.js';
 import { ReadIndexTracker } from './read-index-tracker.js';
 import { type ReadRecorder, ReadTracker } from './read-tracker.js';
 import { type SegmentCause, SegmentWriter } from './segment-writer.js';
@@ -82,7 +82,11 @@ export class RotatingTrace implements MemberTrace {
   #appliedSlot = -1;
   #stateIndex = -1;
 
-  constructor(options: RotatingTraceOptions, context: RotatingTraceContext) {
+  constructor(
+    options: RotatingTraceOptions,
+    context: RotatingTraceContext,
+    application?: ApplicationRecords,
+  ) {
     const { digests } = options;
     const { id, cluster, maxBal, base, records, channel, log } = context;
     // The records hold the whole recovered log, so they must not be retained.
@@ -99,7 +103,6 @@ export class RotatingTrace implements MemberTrace {
       clockEntryOf: (member) => this.#clock[this.#members.indexOf(member)] ?? 0,
     };
     this.#reads = new ReadTracker(id, recorder);
-    const application = applicationRecordsOf(options);
     if (application !== undefined) {
       const isLatest = application.attach((action, fields) => {
         this.#record(action, fields);

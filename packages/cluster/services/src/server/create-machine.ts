@@ -1,4 +1,4 @@
-import { formatOption, RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
+import { type ApplicationFormat, RecoveryPoint } from '@synod/log/internal';
 import { createApplication, type StateMachine } from '../state/application.js';
 import { withShadowInstance } from '../state/determinism-check.js';
 import { formatOf, type OwnFormat } from '../state/format.js';
@@ -30,8 +30,7 @@ interface Machine extends RestoreRecorder {
   readonly application: StateMachine;
   readonly point: RecoveryPoint | undefined;
   readonly versions: VersionSupport;
-  /** What the log needs to know about the state machine. */
-  readonly logOptions: object;
+  readonly format: ApplicationFormat;
   readonly startup: Startup | undefined;
   readonly confirmation: Confirmation | undefined;
 }
@@ -71,7 +70,7 @@ export async function createMachine(
     application,
     point,
     versions,
-    logOptions: { ...formatOption(format), ...recoveryPointOption(point) },
+    format,
     confirmation,
     startup,
     snapshot: (record) => (restores ?? state).snapshot(record && (confirmation?.mark(record) ?? record)),

@@ -1,5 +1,4 @@
 import type { LogOptions } from '@synod/log';
-import { withApplicationRecords } from '@synod/log/internal';
 import type { SessionStateMachine } from '../state/machine.js';
 import type { TraceRecords } from './trace-records.js';
 
@@ -18,7 +17,7 @@ export function traceDigests(
   let state: { readonly index: number; readonly digest: number } | undefined;
   const options = rotatingTrace && { ...rotatingTrace, digests: () => ({ results: machine.digest, state }) };
   return {
-    logOptions: options && trace ? { rotatingTrace: withApplicationRecords(options, trace) } : {},
+    logOptions: options && trace ? { rotatingTrace: options } : {},
     onStateDigest(index, digest) {
       state = { index, digest };
     },

@@ -1,4 +1,3 @@
-import { joinGuard } from '@synod/log/internal';
 import { expect, test, vi } from 'vitest';
 import { commandEntry } from '../../test/applications.js';
 import { type Entry, encodeEntry } from '../protocol/entry.js';
@@ -21,7 +20,7 @@ function pendingMember() {
     await support.beforeApply(index, encodeEntry(entry), 0);
     return support.supported;
   };
-  return { support, apply, guard: support.logOptions(async () => {})[joinGuard] };
+  return { support, apply, guard: support.joinGuard(async () => {}) };
 }
 
 test.each([1, 2])(

@@ -1,4 +1,4 @@
-import { type JoinGuard, joinGuard } from '@synod/log/internal';
+import type { JoinGuard } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import { decodeCheckEntry, reachesApplication } from '../protocol/entry.js';
 import { firstVersion } from '../state/application.js';
@@ -100,9 +100,9 @@ export class VersionSupport {
    *
    * @param catchUp resolves when this member has applied all chosen entries
    */
-  logOptions(catchUp: () => Promise<void> | undefined): { readonly [joinGuard]: JoinGuard } {
+  joinGuard(catchUp: () => Promise<void> | undefined): JoinGuard {
     const { supportedVersion } = this.#state;
-    const guard: JoinGuard = {
+    return {
       version: supportedVersion,
       admit: async (id, reported, change) => {
         const joiner = { version: reported ?? firstVersion };
@@ -113,7 +113,6 @@ export class VersionSupport {
         return change().finally(() => this.#joiners.delete(joiner));
       },
     };
-    return { [joinGuard]: guard };
   }
 
   /** The pause ends by itself, because the proposer may crash. */

@@ -24,8 +24,8 @@ export interface Watcher {
   readonly onBehind?: ((isBehind: boolean) => void) | undefined;
 }
 
-/** The field of a watch query that holds `Watcher.onBehind`. It is a symbol, so remote clients cannot send it. */
-export const onBehindField: unique symbol = Symbol('onBehind');
+/** The part of a watch query that only this process can set, because no remote client can send a function. */
+export type LocalWatchFields = Pick<Watcher, 'onBehind'>;
 
 /**
  * A change to one key, as references to two items (stored versions of the key): the new one, or 0 for a deletion, and the

@@ -1,7 +1,7 @@
 import type { TracedSubscription, WatchTracer } from '../../../server/watch-tracer.js';
 import type { WatchReply } from '../../commands.js';
 import { eventCount } from '../unsynced.js';
-import { onBehindField } from '../watcher.js';
+import type { LocalWatchFields } from '../watcher.js';
 
 /** Implements `WatchTracer.traceSubscription`. A subscription that the client resumes counts as a new watch. */
 export function traceSubscription(
@@ -30,7 +30,7 @@ export function traceSubscription(
       const onBehind = (isBehind: boolean): void => {
         status.isBehind = isBehind;
       };
-      const unsubscribe = subscribe({ ...(query as object), [onBehindField]: onBehind });
+      const unsubscribe = subscribe({ ...(query as object), onBehind } satisfies LocalWatchFields);
       status.isSubscribed = true;
       return unsubscribe;
     },
