@@ -4,7 +4,7 @@ import { InputError } from '@synod/tla';
 import { hasInvalidBytes, invalidBytesError } from '@synod/tla/internal';
 import { getOrCompute } from '../cache.js';
 import { type Locate, lineEnd, type Position } from './lexer.js';
-import { type Algorithm, findAlgorithm, sourceOf, stripComments, type Translation } from './pluscal.js';
+import { type Algorithm, findAlgorithm, sourceOf, type Translation } from './pluscal.js';
 
 /** The text of a module with a PlusCal algorithm. */
 export interface PlusCalSource {
@@ -47,8 +47,6 @@ export function spliceTranslation(
   const lines = text.split(/(?<=\n|\r(?!\n))/);
   const [terminator = '\n'] = lines[start - 2]?.match(lineEnd) ?? [];
   const block = translated.lines.slice(start - 1, fresh.endLine).map((line) => line + terminator);
-  if (translated.code.slice(start - 1, fresh.endLine).some(hasInvalidBytes))
-    throw invalidBytesError({ file, line: lineOfInvalidValue(source) });
   const originsByLine = new Map<number, TokenOrigin[]>();
   for (const token of output.origins) getOrCompute(originsByLine, start + token.line, () => []).push(token);
   const inFile = filePosition(source);
@@ -60,20 +58,6 @@ export function spliceTranslation(
     return token === undefined ? algorithm.start : inFile(token.origin);
   };
   return { text: lines.toSpliced(start - 1, oldLength, ...block).join(''), locate };
-}
-
-/** To TLA+, the whole algorithm is a comment. Only its own comments are harmless. */
-function lineOfInvalidValue({ text, algorithm: { start } }: PlusCalSource): number {
-  const lines = text.split(lineEnd).slice(start.line - 1);
-  const codeUpTo = (index: number): string =>
-    stripComments(
-      lines
-        .slice(0, index + 1)
-        .join('\n')
-        .slice(start.column - 1),
-    );
-  const index = lines.findIndex((line, i) => hasInvalidBytes(line) && hasInvalidBytes(codeUpTo(i)));
-  return start.line + Math.max(index, 0);
 }
 
 /** Whether a translation is code, and the lines around it are those that the translator was given. */
@@ -111,11 +95,10 @@ export function translatorError(source: PlusCalSource, message: string): InputEr
     positions.push(position);
     return `line ${position.line}, column ${position.column}`;
   });
+  const place = { file: source.file, ...(positions[0] ?? source.algorithm.start) };
+  if (hasInvalidBytes(message)) return invalidBytesError(place);
   const hint = message.startsWith('Missing label')
     ? '. Add labels, or let the translator add them with the comment (* PlusCal options (label) *)'
     : '';
-  return new InputError('pluscal', `the PlusCal translator rejects the algorithm: ${located}${hint}`, {
-    file: source.file,
-    ...(positions[0] ?? source.algorithm.start),
-  });
+  return new InputError('pluscal', `the PlusCal translator rejects the algorithm: ${located}${hint}`, place);
 }

@@ -329,7 +329,7 @@ export function translationWarning(module: Module): string | undefined {
 }
 
 /** Strips comments from a text that starts inside a comment, and stops where that comment ends. */
-export function stripComments(text: string): string {
+function stripComments(text: string): string {
   let [depth, result] = [0, ''];
   for (const [token] of text.matchAll(/\(\*|\*\)|\\\*.*|"(?:\\.|[^"\\\n])*"|[^]/g)) {
     if (token === '(*') depth += 1;
