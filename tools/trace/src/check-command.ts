@@ -14,7 +14,7 @@ import {
 
 const bundledHelp = `--json               print the result as JSON
 --junit <file>       write a JUnit XML report
---tlc                for bundled models: run TLC instead of using its bundled results (requires Java) (formerly --live)
+--tlc                for bundled models: run TLC instead of using its bundled results (requires Java)
 --fresh              for bundled models: ignore cached results and check everything again`;
 
 export const isForBundledModels = (option: Option | undefined): boolean =>

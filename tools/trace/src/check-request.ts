@@ -88,7 +88,7 @@ function requestOf({ operands, given, values, unknownTo, project }: Parsed): Che
         : undefined;
   if (split !== undefined) {
     const misfit =
-      flagWith('alone') ?? given.find(({ flag }) => ['--no-models', '--tlc', '--live'].includes(flag))?.flag;
+      flagWith('alone') ?? given.find(({ flag }) => ['--no-models', '--tlc'].includes(flag))?.flag;
     if (misfit !== undefined || split.traces.includes('-'))
       throw usageError(
         `${misfit ?? 'standard input'} cannot be used with both models and traces: check them separately`,

@@ -44,8 +44,7 @@ class RootCommand extends Command {
   /** Commander would print the version and exit with 0 without a check for TLC's `-view`, and for `-v` as in "verbose". */
   #rejectOtherMeanings(): void {
     const flag = this.#args.find((word) => word.startsWith('-v') || word === '--version') ?? '--version';
-    // The parent of a mounted command keeps the operands.
-    const hasCommand = findCommandName(this.parent?.args.slice(1) ?? this.#args) !== undefined;
+    const hasCommand = findCommandName(this.#args) !== undefined;
     if (versionFlags.includes(flag) || (flag === '-v' && !hasCommand)) return;
     throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
   }

@@ -136,36 +136,6 @@ describe('a TLC cfg file', () => {
   });
 });
 
-describe('a renamed option', () => {
-  it.each([
-    ['history x', '--object queue', '--model queue'],
-    ['graph x', '--tlc-output run.txt', '--log run.txt'],
-    ['validate x', '--tlc-output run.txt', '--log run.txt'],
-    ['check', '--tlc', '--live'],
-    ['certificate', '--tlc', '--live'],
-    ['export', '--compare', '--check'],
-    ['ledger x', '--verify', '--check'],
-    ['ledger', '--crash-test', '--trial'],
-    ['cluster', '--lifecycle 5', '--life 5'],
-    ['cluster', '--upgrade-from old', '--earlier old'],
-    ['cluster', '--decision-timeout 7', '--bound 7'],
-    ['story', '--narrate run.ndjson', '--tell run.ndjson'],
-    ['story', '--terminology parliament', '--words parliament'],
-  ])('has the same value under both names in synod %s', async (call, current, deprecated) => {
-    const values: unknown[] = [];
-    for (const option of [current, deprecated]) {
-      const fresh = program(() => {});
-      for (const subcommand of fresh.commands) subcommand.action(() => void values.push(subcommand.opts()));
-      await fresh.parseAsync(`${call} ${option}`.split(' '), { from: 'user' });
-    }
-    expect(values[0]).toEqual(values[1]);
-    expect(Object.values(values[0] as object).map(String)).toContain(current.split(' ')[1] ?? 'true');
-    const help = renderHelp(visible.find((cmd) => cmd.name() === call.split(' ')[0]) as Command, 100);
-    expect(help).toMatch(new RegExp(`^ {2}${current.split(' ')[0]} `, 'm'));
-    expect(help).not.toMatch(new RegExp(`^ {2}.*${deprecated.split(' ')[0]}[, ].*  `, 'm'));
-  });
-});
-
 describe('shell completion', () => {
   it('can be sourced twice by bash', async () => {
     const log = vi.spyOn(console, 'log').mockReturnValue();

@@ -17,34 +17,14 @@ const definitions = new Map(
  * @param listAll whether the help also lists the advanced commands
  */
 export function program(finish: (exitCode: number) => void, listAll: boolean = false): Command {
-  const line = commandLine(finish, listAll);
-  let isPlanned = false;
-  // Commander does not call `parseAsync` of a mounted command, so that starts again with its own arguments.
-  const restart = async (): Promise<void> => {
-    const { project, color } = line.synod.opts<{ readonly project?: string; readonly color: boolean }>();
-    const globals = [
-      ...(project === undefined ? [] : [`--project=${project}`]),
-      ...(color ? [] : ['--no-color']),
-    ];
-    await program(finish, listAll).parseAsync([...globals, ...line.synod.args], { from: 'user' });
-  };
-  const synod = defineAllCommands({
-    ...line,
-    define: (command, add) =>
-      line.define(command, (_, run) =>
-        add(command, (work) => (isPlanned || !needsPlan(line.synod.args) ? run(work) : restart())),
-      ),
-  });
+  const synod = defineAllCommands(commandLine(finish, listAll));
   const parseAsync = synod.parseAsync.bind(synod);
   synod.parseAsync = async (argv = process.argv, options) => {
     const start = options?.from === 'user' ? 0 : 2;
     const args = argv.slice(start);
     const dispatch = needsPlan(args) ? await dispatchCheck(args) : { args, plan: undefined };
     passPlan(synod, dispatch);
-    isPlanned = true;
-    return parseAsync([...argv.slice(0, start), ...dispatch.args], options).finally(
-      () => (isPlanned = false),
-    );
+    return parseAsync([...argv.slice(0, start), ...dispatch.args], options);
   };
   return synod;
 }

@@ -10,7 +10,7 @@ const trace = `{"trace":1,"spec":"ObservedPaxos","constants":{"Acceptor":["a"]}}
 it.each([
   ['coverage --model MCConsensus', '*.ndjson', 'the directory, or each file'],
   ['coverage --merge', '*.json', 'each file'],
-  ['history --model register', '*.edn', 'each file'],
+  ['history --object register', '*.edn', 'each file'],
   ['translate', '*.tla', 'each file'],
   ['page', '*.ndjson', 'each file'],
 ])('synod %s says that %s was not expanded', async (command, name, remedy) => {

@@ -19,8 +19,7 @@ export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 /**
  * Defines a command's description, arguments, options and examples from its help text, one per line. An option's line
  * also determines its parsing: the value's placeholder selects the parser, "(required)" makes the option mandatory,
- * "(hidden)" omits it from the help, "(formerly --name)" keeps an old name as a hidden alias, and a last "[tag, tag]"
- * tells `synod check` how to take it over.
+ * "(hidden)" omits it from the help, and a last "[tag, tag]" tells `synod check` how to take it over.
  *
  * @param overrides adjustments by option name, for settings that the help text cannot express
  */
@@ -117,18 +116,13 @@ export const hasTag = (option: Option | undefined, tag: Tag): boolean =>
 
 function createOption(flags: string, text: string): Option {
   const [, description = text, tags = ''] = /^(.*) \[((?:common|alone|selects|, )+)\]$/.exec(text) ?? [];
-  const formerName = /\(formerly --(\w+)\)$/.exec(description)?.[1];
-  const option = new Option(
-    formerName === undefined ? flags : `--${formerName}, ${flags}`,
-    description.replace(/ \((?:required|hidden|formerly --\w+)\)$/, ''),
-  )
+  const option = new Option(flags, description.replace(/ \((?:required|hidden)\)$/, ''))
     .makeOptionMandatory(description.endsWith(' (required)'))
     .hideHelp(description.endsWith(' (hidden)'));
   const parser = parsers[/<([a-z/=]+)>/.exec(flags)?.[1] ?? ''];
   if (parser !== undefined) option.argParser(parser);
   tagsByOption.set(option, tags.split(', '));
-  // The help shows only the new name.
-  return formerName === undefined ? option : Object.assign(option, { flags });
+  return option;
 }
 
 const specificationHelp = `
@@ -140,7 +134,7 @@ const specificationHelp = `
 --library <path>     additional directory or jar to search for modules; can be repeated
 --events <events>    the actions that the program knows, such as 'Fail, Assign(ticket, agent)'; can be repeated
 --graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file [selects]
---tlc-output <file>  with --graph: TLC's console output, used to determine whether the graph is complete (formerly --log)
+--tlc-output <file>  with --graph: TLC's console output, used to determine whether the graph is complete
 --variables <names>  with --graph: comma-separated variable names, in order, if the graph does not name them`;
 
 /** Adds the options that select a specification, which are the same for every command. */

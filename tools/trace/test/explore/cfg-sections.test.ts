@@ -11,7 +11,7 @@ interface Result {
   readonly outcome: string;
   readonly name?: string;
   readonly checked: object;
-  readonly unchecked: readonly { readonly type: string; readonly name: string; readonly why: string }[];
+  readonly unchecked: readonly { readonly kind: string; readonly name: string; readonly reason: string }[];
   readonly path: readonly { readonly alias?: object }[];
 }
 

@@ -25,11 +25,11 @@ describe('synod explore', () => {
 `);
   });
 
-  it.each(['packed', 'values'])('finds the same counts as TLC, and ignores --tier %s', async (tier) => {
+  it('finds the same counts as TLC', async () => {
     for (const model of ['MCConsensus', 'MCVoting', 'MCPaxosOne', 'MCVotingInductive']) {
-      const { status, stdout } = await synod(['explore', model, '--tier', tier, '--json']);
+      const { status, stdout } = await synod(['explore', model, '--json']);
       // Counts that differ from models.json would give exit code 2.
-      expect([status, JSON.parse(stdout)]).toMatchObject([0, { outcome: 'complete', tier: 'values', model }]);
+      expect([status, JSON.parse(stdout)]).toMatchObject([0, { outcome: 'complete', model }]);
     }
   });
 
@@ -122,22 +122,20 @@ not checked: deadlock: not all states were explored
   });
 
   it('is inconclusive after an evaluation error, and shows the path to it', async () => {
-    for (const tier of ['packed', 'values']) {
-      const { status, stdout, stderr } = await lift('SPECIFICATION Past', '--tier', tier);
+      const { status, stdout, stderr } = await lift('SPECIFICATION Past');
       expect(status).toBe(2);
       expect(stdout).toContain("    /\\ floor' = 1\n");
       expect(stderr).toMatch(/^synod: .*Lift\.tla:20:\d+: .*1.*\n {2}20 \| .+\n +\| +\^\n$/);
-    }
   });
 
   it('stops at --limit and at --timeout', async () => {
-    const limited = await lift('SPECIFICATION Endless', '--tier', 'values', '--limit', '1000');
+    const limited = await lift('SPECIFICATION Endless', '--limit', '1000');
     expect(limited).toMatchObject({
       status: 2,
       stderr: 'synod: Lift: inconclusive: the number of states exceeds --limit\n',
     });
     expect(limited.stdout).toContain('states   1,001 distinct,');
-    const timedOut = await lift('SPECIFICATION Endless', '--tier', 'values', '--timeout', '0.2');
+    const timedOut = await lift('SPECIFICATION Endless', '--timeout', '0.2');
     expect(timedOut).toMatchObject({
       status: 2,
       stderr: 'synod: Lift: inconclusive: timed out after 0.2 seconds\n',

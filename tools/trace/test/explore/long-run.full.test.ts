@@ -90,7 +90,7 @@ describe('running out of memory', () => {
     const { status, result } = withHeap(100, model(definitions, 'INVARIANT Inv POSTCONDITION Post'));
     expect(status).toBe(2);
     expect(result).toMatchObject({ distinct: 2, checked: { invariants: ['Inv'], postconditions: [] } });
-    expect(result.unchecked).toMatchObject([{ name: 'Post', why: 'out of memory' }]);
+    expect(result.unchecked).toMatchObject([{ name: 'Post', reason: 'out of memory' }]);
   });
 });
 
@@ -149,7 +149,7 @@ describe.runIf(process.platform === 'linux')('a signal', () => {
       status: 130,
       distinct: 2,
       checked: { invariants: ['Inv'], postconditions: [] },
-      unchecked: [{ name: 'Post', why: 'interrupted' }],
+      unchecked: [{ name: 'Post', reason: 'interrupted' }],
     });
   });
 

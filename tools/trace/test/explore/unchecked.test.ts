@@ -30,11 +30,9 @@ it.each<[string, string, Partial<ExploreFlags>, number]>([
     expect(checked.invariants).toEqual([]);
     expect(unchecked[0]).toEqual({
       kind: 'invariant',
-      type: 'invariant',
       name: 'Low',
       ...(cause === 'undecided' ? { status: cause } : { status: 'waived', waiver: cause }),
       reason: expect.any(String),
-      why: unchecked[0].reason,
     });
   },
 );

@@ -13,7 +13,6 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --no-deadlock             allow states without a successor, like CHECK_DEADLOCK FALSE or TLC's -deadlock
 --watch                   check again whenever a module or the cfg file is saved, until Ctrl-C [alone]
 --check <checks>          comma-separated checks to run: invariants, refinement (the cfg file's PROPERTY entries), or none
---tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
 --depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; useful for trace validation specifications that stop at the first matching behaviour; counterexamples may not be the shortest
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
@@ -58,7 +57,6 @@ synod explore MCPaxosOne --until 'V!chosen'`,
       option.argParser(parseCheck).default({ invariants: true, refinement: true }, 'invariants,refinement'),
     invariant: repeatable,
     engine: (option) => option.choices(['synod', 'tlc']),
-    tier: (option) => option.choices(['packed', 'values']),
   },
 );
 

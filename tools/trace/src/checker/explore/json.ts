@@ -9,7 +9,7 @@ import { outcomeLine } from './summary.js';
 /**
  * The output of `--json`. TLA+ values appear as canonical text.
  *
- * The field names are fixed for compatibility: `says` is the summary line, `instead` lists alternative commands, `false`
+ * `says` is the summary line, `instead` lists alternative commands, `false`
  * lists the false subformulas, and `uncounted` gives the reasons why the number of generated states is unknown.
  */
 export function reportJson(report: Report): string {
@@ -32,16 +32,12 @@ export function reportJson(report: Report): string {
     uncounted: search.uncounted ?? [],
     ...(flags.depthFirst === true ? { depth: null, longestPath: stats.depth } : { depth: stats.depth }),
     checked: { ...namesBySection(checked), deadlock: checked.some(({ kind }) => kind === 'deadlock') },
-    unchecked: conclusion.unchecked.map((check) => ({ ...check, type: check.kind, why: check.reason })),
     records: stats.records,
     coverage: result.coverage,
     conditions: result.conditions,
     ignored: result.ignored,
     warnings: result.warnings,
     symmetry: result.symmetry ?? null,
-    // These two fields are constant, and are kept for compatibility.
-    tier: 'values',
-    notPacked: null,
     engine: flags.engine ?? 'synod',
     threads: stats.workers,
     seconds: stats.durationMs / 1000,

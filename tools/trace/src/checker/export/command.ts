@@ -11,7 +11,7 @@ Export the state graph of a specification with TLC, to a directory that other co
 --out <dir>     output directory
 --cfg <file>    TLC cfg file for --spec (default: NAME.cfg next to NAME.tla)
 --plain         with --spec: keep TLC's output files uncompressed
---compare       compare with the previous export instead of writing; exit with 1 if they differ (formerly --check)
+--compare       compare with the previous export instead of writing; exit with 1 if they differ
 --or-manifests  if TLC is unavailable, verify the checksums of the previous export instead of failing
 synod export --spec synod/Tickets.tla --out tickets-export`,
   async ({ project }, models: string[], options: ExportOptions & Partial<ExportSpecOptions>) => {

@@ -10,7 +10,7 @@ Convert a TLC state graph of any specification to another format, or print its s
 --path <state>       with --to itf: write the path to this state, given by number or by variable values
 --stats              print statistics, such as the number of states and transitions, and the depth
 --json               with --stats: print the statistics as JSON
---tlc-output <file>  TLC's console output, used to determine whether the graph is complete (formerly --log)
+--tlc-output <file>  TLC's console output, used to determine whether the graph is complete
 --variables <names>  comma-separated variable names, in order, if the file does not name them
 --cfg <file>         cfg file of the TLC run, used to determine whether SYMMETRY or VIEW merged states
 synod graph states.dot --stats

@@ -5,7 +5,7 @@ export const addHistory: CommandDefinition = defineCheckingCommand(
   `
 Check histories of concurrent client operations for linearizability. A history is linearizable if a sequential service could have returned the same responses, with each operation taking effect between its invocation and its response. Exit codes: 0 linearizable, 1 not linearizable (a minimized counterexample is printed), 2 inconclusive or error.
 <file...>                 history files in JSON Lines, Jepsen EDN or Jepsen log format; - for standard input
---object <name>           object type: register, store, lock, mutex, queue, unordered-queue, set, or a .js file with a custom model (default: inferred from the operation names) (formerly --model)
+--object <name>           object type: register, store, lock, mutex, queue, unordered-queue, set, or a .js file with a custom model (default: inferred from the operation names)
 --initial <value>         initial value of the register, or of each key
 --independent             treat values as [key value] pairs, and check each key separately
 --picture <file>          write a diagram of the counterexample to this SVG file

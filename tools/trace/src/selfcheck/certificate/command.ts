@@ -5,7 +5,7 @@ export const addCertificate: CommandDefinition = defineCheckingCommand(
   `
 Check large models against their certificates. A certificate holds checksums of a TLC state graph that is too large to store; this command explores the state space again and compares the checksums. The exit code is 1 if they differ.
 [model...]  the models to check (default: all that have a certificate)
---tlc       also run TLC and compare its result (requires Java) (formerly --live)
+--tlc       also run TLC and compare its result (requires Java)
 --write     run TLC, and write a new certificate if the TypeScript transcription matches (requires Java)
 synod certificate MCPaxosSmall`,
   async ({ project }, models: string[], options: CertificateOptions) =>

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { randomNumbers } from '@synod/spec';
@@ -224,20 +223,6 @@ it('divides models and runs among the shards', () => {
     [6, 0],
     [6, 0],
   ]);
-});
-
-it.each([
-  ['specs/HallOne.cfg', 1],
-  ['specs/HallTwo.cfg', 0],
-])('a mounted program checks a trace with %s', (cfg, status) => {
-  const cwd = writeFiles(files);
-  const script = `import { Command } from 'commander';
-    import { program } from './dist/index.js';
-    const tool = new Command('tool').addCommand(program((code) => (process.exitCode = code)));
-    await tool.parseAsync(['synod', 'check', '${join(cwd, cfg)}', '${join(cwd, 'traces')}', '--json'], { from: 'user' });`;
-  const options = { cwd: join(root, 'tools/trace'), encoding: 'utf8' } as const;
-  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], options);
-  expect(JSON.parse(stdout)).toMatchObject({ exitCode: status, executions: [{ cfg: join(cwd, cfg) }] });
 });
 
 it('rests the verdict on a trace only on files that its report names', async () => {
