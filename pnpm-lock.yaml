@@ -211,9 +211,6 @@ importers:
       acorn:
         specifier: 8.19.2
         version: 8.19.2
-      acorn-walk:
-        specifier: 8.3.5
-        version: 8.3.5
       commander:
         specifier: 15.1.0
         version: 15.1.0
@@ -678,6 +675,9 @@ importers:
 
   packages/formula-comparison:
     dependencies:
+      '@sveltejs/acorn-typescript':
+        specifier: 1.0.13
+        version: 1.0.13(acorn@8.19.2)
       '@synod/compiler':
         specifier: workspace:*
         version: link:../checker/compiler
@@ -1045,9 +1045,6 @@ importers:
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../../packages/multipaxos
-      '@synod/mutants':
-        specifier: workspace:*
-        version: link:../../selfcheck/mutants
       '@synod/options':
         specifier: workspace:*
         version: link:../../../packages/shared/options
@@ -1084,9 +1081,6 @@ importers:
       '@synod/spec':
         specifier: workspace:*
         version: link:../../../packages/checker/spec
-      '@synod/specrefs':
-        specifier: workspace:*
-        version: link:../../selfcheck/specrefs
       '@synod/testing':
         specifier: workspace:*
         version: link:../../../packages/shared/testing
@@ -1199,9 +1193,9 @@ importers:
       '@codemirror/view':
         specifier: 6.45.0
         version: 6.45.0
-      '@synod/specrefs':
+      '@synod/formula-comparison':
         specifier: workspace:*
-        version: link:../selfcheck/specrefs
+        version: link:../../packages/formula-comparison
       axe-core:
         specifier: 4.14.2
         version: 4.14.2
@@ -1226,6 +1220,45 @@ importers:
       preact-render-to-string:
         specifier: 6.8.4
         version: 6.8.4(preact@11.3.0)
+
+  tools/selfcheck/commands:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../../packages/shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../../../packages/checker/compiler
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../../../packages/checker/conformance
+      '@synod/formula-comparison':
+        specifier: workspace:*
+        version: link:../../../packages/formula-comparison
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../../../packages/models
+      '@synod/mutants':
+        specifier: workspace:*
+        version: link:../mutants
+      '@synod/paxos':
+        specifier: workspace:*
+        version: link:../../../packages/paxos
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../../../packages/checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../../../packages/checker/tla
+      '@synod/tlc':
+        specifier: workspace:*
+        version: link:../../../packages/checker/tlc
+      '@synod/trace':
+        specifier: workspace:*
+        version: link:../../trace
+      '@synod/trials':
+        specifier: workspace:*
+        version: link:../trials
 
   tools/selfcheck/mutants:
     dependencies:
@@ -1268,6 +1301,9 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../../../packages/checker/tla
+      '@synod/trace':
+        specifier: workspace:*
+        version: link:../../trace
       '@synod/voting':
         specifier: workspace:*
         version: link:../../../packages/voting
@@ -1277,25 +1313,6 @@ importers:
       acorn-walk:
         specifier: 8.3.5
         version: 8.3.5
-
-  tools/selfcheck/specrefs:
-    dependencies:
-      '@sveltejs/acorn-typescript':
-        specifier: 1.0.13
-        version: 1.0.13(acorn@8.19.2)
-      '@synod/compiler':
-        specifier: workspace:*
-        version: link:../../../packages/checker/compiler
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../../../packages/checker/tla
-      acorn:
-        specifier: 8.19.2
-        version: 8.19.2
-    devDependencies:
-      '@synod/models':
-        specifier: workspace:*
-        version: link:../../../packages/models
 
   tools/selfcheck/trials:
     dependencies:
@@ -1320,6 +1337,9 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../../../packages/checker/tla
+      '@synod/trace':
+        specifier: workspace:*
+        version: link:../../trace
 
   tools/trace:
     dependencies:
@@ -1374,9 +1394,6 @@ importers:
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../packages/multipaxos
-      '@synod/mutants':
-        specifier: workspace:*
-        version: link:../selfcheck/mutants
       '@synod/page':
         specifier: workspace:*
         version: link:../page
@@ -1404,9 +1421,6 @@ importers:
       '@synod/spec':
         specifier: workspace:*
         version: link:../../packages/checker/spec
-      '@synod/specrefs':
-        specifier: workspace:*
-        version: link:../selfcheck/specrefs
       '@synod/state-space':
         specifier: workspace:*
         version: link:../../packages/checker/state-space
@@ -1422,9 +1436,6 @@ importers:
       '@synod/trace-validation':
         specifier: workspace:*
         version: link:../../packages/checker/trace-validation
-      '@synod/trials':
-        specifier: workspace:*
-        version: link:../selfcheck/trials
       '@synod/validate':
         specifier: workspace:*
         version: link:../../packages/validate
@@ -1434,9 +1445,6 @@ importers:
       acorn:
         specifier: 8.19.2
         version: 8.19.2
-      acorn-walk:
-        specifier: 8.3.5
-        version: 8.3.5
       commander:
         specifier: 15.1.0
         version: 15.1.0
@@ -1480,6 +1488,9 @@ importers:
       '@types/node':
         specifier: 26.6.13
         version: 26.6.13
+      acorn-walk:
+        specifier: 8.3.5
+        version: 8.3.5
       esbuild:
         specifier: 0.28.2
         version: 0.28.2

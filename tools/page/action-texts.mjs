@@ -1,9 +1,9 @@
 // Builds the data of the action panel: each action of the three specifications in English, TLA+ and TypeScript, one conjunct per
 // row, plus the production functions that implement it. Rows are matched by the trailing comments that quote the
-// specification, which `@synod/specrefs` checks against the .tla files.
+// specification, which `compareText` checks against the .tla files.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compareText } from '@synod/specrefs';
+import { compareText } from '@synod/formula-comparison/quotes/internal';
 
 /** The actions of each module, in display order. */
 const actions = {

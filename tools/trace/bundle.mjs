@@ -22,7 +22,7 @@ const entries = {
   'simulate-worker': 'tools/trace/dist/paxos/simulate/worker.js',
   'learn-worker': 'tools/trace/dist/paxos/learn/worker.js',
   'node-process': 'tools/trace/dist/cluster/local/node-process.js',
-  'member-process': 'tools/selfcheck/trials/dist/member-process.js',
+  'member-process': 'tools/trace/dist/cluster/local/faults/member-process.js',
   'server-process': 'tools/trace/dist/cluster/serve/server-process.js',
   'explore-worker': 'packages/checker/compiler/dist/search/worker.js',
   'walk-worker': 'packages/checker/explorer/dist/simulation/worker.js',

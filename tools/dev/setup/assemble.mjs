@@ -18,13 +18,10 @@ import { bundlePackage } from './bundle-library.mjs';
 import { externalDependencies, publishedPackages, recommendedEntries } from './packages.mjs';
 import { isAssembled, markAssembled } from './stamps.mjs';
 
-/** `synod mutants` patches the compiled files of these packages and of the transcriptions, so they are not bundled. */
-const patchedPackages = new Set(['replica', 'roles', 'services']);
-
 /** Writes dist/ from the build output, unless it is up to date. */
 export async function assemble(root) {
   if (isAssembled(root)) return;
-  // Conformance reports cite source lines of the TypeScript specifications, so those packages keep their source maps.
+  // Conformance reports cite source lines of the TypeScript specifications, so those packages keep their modules and source maps.
   const registry = pathToFileURL(join(root, 'packages/models/dist/transcriptions.js')).href;
   const packagesWithMaps = new Set((await import(registry)).transcribedPackages);
   const packages = publishedPackages(root);
@@ -35,9 +32,12 @@ export async function assemble(root) {
     const name = basename(dir);
     const hasSourceMaps = packagesWithMaps.has(name);
     const types = reachableDeclarations(join(root, dir), manifest);
-    const files = publishedFiles(join(root, dir, 'dist'), hasSourceMaps);
-    const isBundled = !hasSourceMaps && !patchedPackages.has(name);
-    const modules = files.filter((file) => isBundled && file.endsWith('.js') && !file.startsWith('bundle/'));
+    // No package imports the CLI, so it needs only its own bundle.
+    const isCli = name === 'trace';
+    const files = publishedFiles(join(root, dir, 'dist'), hasSourceMaps).filter(
+      (file) => !isCli || file.startsWith('bundle/'),
+    );
+    const modules = hasSourceMaps || isCli ? [] : files.filter((file) => file.endsWith('.js'));
     const bundled = new Map(await bundlePackage(root, { dir, manifest }, modules));
     for (const file of [...files.filter((path) => !modules.includes(path)), ...bundled.keys()]) {
       if (file.endsWith('.d.ts') && !types.has(join(root, dir, 'dist', file))) continue;

@@ -35,6 +35,10 @@ const tasks = {
     await build('workspace');
     return runScript('tools/dev/bench/dist/bench-main.js', args, process.env.INIT_CWD);
   },
+  async selfcheck(args) {
+    await build('workspace');
+    return runScript('tools/selfcheck/commands/dist/main.js', args, process.env.INIT_CWD);
+  },
   conform,
 };
 

@@ -48,7 +48,7 @@ interface Recipe {
   readonly specification: Specification;
   readonly constants: Readonly<Record<string, string>>;
   readonly size: number;
-  /** A random sample can miss a rule. `synod mutants` shows that these seeds do not. */
+  /** A random sample can miss a rule. `npm run selfcheck -- mutants` shows that these seeds do not. */
   readonly seed: number;
 }
 

@@ -15,6 +15,7 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
   --seed    base seed for all randomized tests (default: random)`;
 
 const synod = './synod';
+const selfcheck = 'npm run -s selfcheck --';
 const interop = 'node tools/dev/bench/dist/interop/main.js';
 
 /** Randomized tests get their seed on the command line, so that the command alone reproduces a run. */
@@ -29,15 +30,15 @@ const testCommands = (seed) => [
     `${synod} simulate --model MCPaxosTiny --coverage --min-states 95 --seeds ${seed}..${seed + 49_999}`,
   ],
   ['cluster', `${synod} cluster --rounds 200 --decision-timeout 30 --seed ${seed}`],
-  ['services', `${synod} cluster --services --rounds 200 --seed ${seed}`],
+  ['services', `${selfcheck} services --rounds 200 --seed ${seed}`],
   [
     'upgrades',
-    `${synod} cluster --lifecycle 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
+    `${selfcheck} lifecycle --minutes 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
   ],
-  ['deployments', `${synod} cluster --deployments --rounds 50 --seed ${seed}`],
-  ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
+  ['deployments', `${selfcheck} deployments --rounds 50 --seed ${seed}`],
+  ['soak', `${selfcheck} soak --quota 1024 --seed ${seed}`],
   ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.full'],
-  ['ledger', `${synod} ledger --crash-test --every-value`],
+  ['ledger', `${selfcheck} crash-test --every-value`],
   ['import from etcd', `${interop} etcd-import`],
   ['Kubernetes', `${interop} kubernetes`],
   ['Kubernetes, migrated from etcd', `${interop} kubernetes-migration`],
@@ -48,13 +49,13 @@ const testCommands = (seed) => [
     'drive Python',
     `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
   ],
-  ['specification mutants', `${synod} mutants`],
+  ['specification mutants', `${selfcheck} mutants`],
   ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all mutants/test/course.full'],
   ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
   ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
   ['async Paxos', `node tools/dev/bench/dist/schedules/paxos-main.js --first-seed ${seed}`],
   ['async Raft', `node tools/dev/bench/dist/schedules/raft-main.js --seed ${seed}`],
-  ['protocol mutants', `${synod} mutants --protocol`],
+  ['protocol mutants', `${selfcheck} mutants --protocol`],
   [
     'compiler vs. TLC',
     `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run --mode all packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
@@ -68,7 +69,7 @@ const testCommands = (seed) => [
   ['proofs', `${synod} prove`],
   ['proof mutants', 'SYNOD_RUNS=8 SYNOD_PROOF_MUTANTS=all npx vitest run --mode all packages/checker/prover'],
   ['liveness, with TLC', `${synod} live --tlc`],
-  ['certificates', `${synod} certificate --tlc`],
+  ['certificates', `${selfcheck} certificate --tlc`],
   ['exports', `${synod} export --compare`],
   [
     'large models',

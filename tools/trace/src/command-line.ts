@@ -81,8 +81,23 @@ export function commandLine(
   listAll: boolean,
   withHelpCommands: boolean = true,
 ): CommandLine {
-  const synod = new RootCommand('synod')
-    .description(description)
+  const line = rootCommand('synod', finish);
+  const synod = line.synod.description(description);
+  if (!listAll) synod.configureHelp({ ...synod.configureHelp(), formatHelp: shortHelp });
+  for (const [heading, group] of Object.entries(summaries)) {
+    if (heading === 'Help:' && !withHelpCommands) continue;
+    synod.commandsGroup(heading);
+    for (const [name, summary] of Object.entries(group))
+      synod.command(name, { hidden: summary === '' }).summary(summary);
+  }
+  if (withHelpCommands) synod.helpCommand('help [command]', 'show the help for a command');
+  synod.addHelpText('after', () => `${listAll ? invocationHint : ''}${examples}${manualHint()}`);
+  return line;
+}
+
+/** A root command with the global options, and no subcommands. */
+export function rootCommand(name: string, finish: (exitCode: number) => void): CommandLine {
+  const synod = new RootCommand(name)
     .option('--project <dir>', 'use the models in this clone of synod instead of the bundled ones')
     .version(version(), '-v, --version', 'print the version')
     .option('--no-color', 'disable coloured output')
@@ -94,17 +109,7 @@ export function commandLine(
       subcommandTerm: (command) => command.name(),
       minWidthToWrap: 20,
       optionDescription,
-      ...(listAll ? {} : { formatHelp: shortHelp }),
     });
-  for (const [heading, group] of Object.entries(summaries)) {
-    if (heading === 'Help:' && !withHelpCommands) continue;
-    synod.commandsGroup(heading);
-    for (const [name, summary] of Object.entries(group))
-      synod.command(name, { hidden: summary === '' }).summary(summary);
-  }
-  if (withHelpCommands) synod.helpCommand('help [command]', 'show the help for a command');
-  synod.addHelpText('after', () => `${listAll ? invocationHint : ''}${examples}${manualHint()}`);
-
   const run: CommandRunner = async (work) => {
     const { color, project } = synod.opts<{ readonly project?: string; readonly color: boolean }>();
     const open = async () => {

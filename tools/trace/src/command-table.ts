@@ -50,12 +50,6 @@ export const summaries = {
     restore: 'create a new cluster from a backup',
     'import-etcd': 'create a new cluster from a running etcd',
   },
-  'Developing synod:': {
-    specrefs: 'check that source comments quote the specifications correctly',
-    mutants: 'run mutation tests, and report which check kills each mutant',
-    certificate: 'check large models by comparing state graph checksums',
-    disagreement: 'show how Paxos fails if quorums do not intersect',
-  },
   'Help:': {
     completion: 'print a shell completion script',
     complete: '',
@@ -107,10 +101,6 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   backup: async () => (await import('./cluster/backup/command.js')).addBackup,
   restore: async () => (await import('./cluster/restore/command.js')).addRestore,
   'import-etcd': async () => (await import('./cluster/import-etcd/command.js')).addImportEtcd,
-  specrefs: async () => (await import('./selfcheck/specrefs/command.js')).addSpecrefs,
-  mutants: async () => (await import('./selfcheck/mutants/command.js')).addMutants,
-  certificate: async () => (await import('./selfcheck/certificate/command.js')).addCertificate,
-  disagreement: async () => (await import('./selfcheck/disagreement/command.js')).addDisagreement,
   completion: async () => (await import('./completion.js')).addCompletion,
   complete: async () => (await import('./completion.js')).addComplete,
 };
@@ -125,12 +115,12 @@ export const commonCommands: Names = nameSet(
 
 /** Commands whose memory use grows with their input. They run in a worker thread. */
 export const memoryIntensiveCommands: Names = nameSet(
-  'certificate check coverage drive eval explore export generate graph history live prove show study types valence validate',
+  'check coverage drive eval explore export generate graph history live prove show study types valence validate',
 );
 
 /** Commands whose exit code is a verdict. They run to their end even if nothing reads their output. */
 export const checkingCommands: Names = nameSet(
-  'certificate check coverage drive explore export history learn live mutants prove simulate specrefs study validate',
+  'check coverage drive explore export history learn live prove simulate study validate',
 );
 
 /** Finds the command name. `--project` is the only global option that takes a value. */

@@ -44,8 +44,8 @@ describe('help', () => {
   });
 
   it('suggests advanced commands for a typo too', async () => {
-    const mistyped = program(() => {}).parseAsync(['certificat'], { from: 'user' });
-    await expect(mistyped).rejects.toThrow('Did you mean certificate?');
+    const mistyped = program(() => {}).parseAsync(['valenc'], { from: 'user' });
+    await expect(mistyped).rejects.toThrow('Did you mean valence?');
   });
 
   it.each(visible.filter((command) => command.name() !== 'help'))(
@@ -104,13 +104,6 @@ describe('help examples', () => {
       rmSync(dir, { recursive: true });
     }
   });
-});
-
-it('the usage of "synod ledger" shows both the <path> form and the --crash-test form', () => {
-  const help = visible.find((command) => command.name() === 'ledger')?.helpInformation();
-  expect(help).toMatch(
-    /^Usage: synod ledger \[options\] <path>\n {7}synod ledger --crash-test \[options\]\n\n/,
-  );
 });
 
 describe('synod kv', () => {

@@ -13,15 +13,7 @@ import { hasJsonFlag } from './terminal/json-result.js';
  */
 export async function run(planned?: Dispatch, onPrint?: () => void): Promise<void> {
   const { stdout } = process;
-  stdout.on('error', (error: NodeJS.ErrnoException) => {
-    // A reader that closes the pipe early, such as `head`, is not an error. It must not turn a failed check into a pass.
-    if (error.code === 'EPIPE') {
-      if (checkingCommands.has(findCommandName(process.argv.slice(2)))) return;
-      process.exit(0);
-    }
-    console.error(`synod: cannot write to standard output: ${error.message}`);
-    process.exit(2);
-  });
+  handleOutputErrors({ runsToEnd: checkingCommands.has(findCommandName(process.argv.slice(2))) });
   if (isGitHub() && reportRequest(process.argv.slice(2)) !== undefined) {
     const { escapeWorkflowCommands } = await import('./checker/reports/github.js');
     for (const stream of [stdout, process.stderr]) escapeWorkflowCommands(stream);
@@ -67,6 +59,19 @@ export async function run(planned?: Dispatch, onPrint?: () => void): Promise<voi
       hasPrintedJson,
     );
   }
+}
+
+/** @param runsToEnd whether the exit code is a verdict, which a reader that stops early must not turn into a pass */
+export function handleOutputErrors({ runsToEnd }: { readonly runsToEnd: boolean }): void {
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    // A reader that closes the pipe early, such as `head`, is not an error.
+    if (error.code === 'EPIPE') {
+      if (runsToEnd) return;
+      process.exit(0);
+    }
+    console.error(`synod: cannot write to standard output: ${error.message}`);
+    process.exit(2);
+  });
 }
 
 /**

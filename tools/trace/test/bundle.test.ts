@@ -38,7 +38,6 @@ describe('the CLI bundle', () => {
       expect(loaded).toContain('node:fs');
       expect([...loaded].filter((from) => /^(?:zod|re2js|acorn|pino|@synod\/)/.test(from))).toEqual([]);
     }
-    expect(staticImports(chunkContaining('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
   it('does not load the TypeScript specifications or the liveness checker to validate a trace', () => {

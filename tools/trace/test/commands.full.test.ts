@@ -14,9 +14,6 @@ const noJava = { env: { PATH: '/nowhere', JAVA_HOME: undefined } };
 
 /** One run of each command on this repository: its arguments, its exit code, and a line of its output. */
 const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOptions?])[] = [
-  // Only the error case: verifying a certificate takes a minute, so certificate.long.test.ts does that.
-  ['certificate', ['MCPaxosTiny'], 2, /^synod: .*certificate.*$/m],
-  ['specrefs', [], 0, /^[\d,]+ definitions/m],
   ['live', ['MCConsensusLive'], 0, /violated, lasso of 1 state +as expected$/m],
   ['explore', ['MCPaxosOne'], 0, /^ {2}states +25 distinct, 82 generated, depth 9$/m],
   ['eval', ['2 + 3'], 0, /^5$/m],
@@ -31,9 +28,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['study', ['OneLeader', 'Majority'], 0, /^majority voting +yes +yes +yes +no, 3 +no, 3$/m],
   ['valence', ['Majority'], 0, /^The next step of n\d determines the outcome:$/m],
   ['models', [], 0, /^MCPaxosTiny +Paxos /m],
-  ['mutants', ['--only', 'Consensus!Inv:s.chosen.size<=→<'], 0, /^1 mutants?, 0 not killed/m],
   ['show', ['MCPaxosOne', '1'], 0, /^ {4}Phase1b\(a1\) to \d+$/m],
-  ['disagreement', ['--no-tlc'], 0, /^Synod found two chosen values after 8 steps:/m],
   ['export', ['--compare', '--or-manifests', 'MCPaxosOne'], 0, /25 states, matches its manifest$/m, noJava],
   ['tlc', ['-help'], 2, /^synod: .*Java/m, noJava],
   ['translate', ['packages/checker/compiler/test/pluscal/Mail.tla'], 2, /^synod: .*Java/m, noJava],

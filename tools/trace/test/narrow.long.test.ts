@@ -14,8 +14,6 @@ const calls = [
   'story duel',
   'explore MCPaxosTiny',
   'study OneLeader',
-  'mutants --protocol --list',
-  'mutants --list',
   'valence Majority',
   'valence PhaseTwoAlone',
   'simulate --seeds 1..20 --workers 1',

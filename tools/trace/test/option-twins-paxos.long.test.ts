@@ -1,19 +1,15 @@
 // The twins of option-twins.long.test.ts for the commands that check only the bundled specifications.
-// @module-tag tlc
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
 import type { Input } from '@synod/roles';
 import { type Protocol, productionProtocol } from '@synod/simulator';
 import { temporaryDir } from '@synod/testing';
-import { findTlc } from '@synod/tlc';
 import { expect, it, vi } from 'vitest';
 import { simulateCommand } from '../src/paxos/simulate/handler.js';
 import type { SimulateOptions } from '../src/paxos/simulate/options.js';
 import { exitCodeOf } from '../src/terminal/conclusion.js';
 import { synod, withProject } from './synod.js';
-
-const hasTlc = await findTlc({ offline: true }).then(Boolean, () => false);
 
 const withoutVote = (input: Input): Input =>
   input.type === 'message' && input.message.type === '1b'
@@ -63,15 +59,3 @@ it('synod live --deny', () =>
       stderr: expect.stringContaining('not allow needs-search'),
     });
   }));
-
-// `.ci/run` has the passing twin of `--tlc`.
-it.skipIf(!hasTlc)('synod certificate --write, --tlc and --deny', { timeout: 240_000 }, () =>
-  withProject(async (project) => {
-    const run = (...flags: readonly string[]) =>
-      synod(['--project', project, 'certificate', 'MCConsensus', ...flags]);
-    expect(await run('--write', '--deny', 'vacuous')).toMatchObject({ status: 0 });
-
-    edit(join(project, 'traces/tlc/MCConsensus/certificate.json'), /("digest": ?")\w{8}/, '$1deadbeef');
-    expect(await run('--tlc')).toMatchObject({ status: 1, stdout: expect.stringContaining('TLC found') });
-  }),
-);

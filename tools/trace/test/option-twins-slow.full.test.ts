@@ -2,12 +2,11 @@
 // @module-tag tlc
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryDir, writeFiles } from '@synod/testing';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { main, type Run, synod, synodWith, withProject } from './synod.js';
+import { main, type Run, synod, synodWith } from './synod.js';
 
 const hasTlc = await findTlc({ offline: true }).then(Boolean, () => false);
 const slow = { timeout: 240_000 };
@@ -20,12 +19,6 @@ const lines = (...values: readonly unknown[]): string =>
 function expectRun({ status, stdout, stderr }: Run, expected: number, cause: string): void {
   expect(status, stdout + stderr).toBe(expected);
   expect(stdout + stderr).toContain(cause);
-}
-
-function edit(file: string, from: string, to: string): void {
-  const text = readFileSync(file, 'utf8');
-  expect(text).toContain(from);
-  writeFileSync(file, text.replace(from, to));
 }
 
 /** Appends of different values, all at once, and a read that no order of them explains. */
@@ -170,16 +163,6 @@ it('synod simulate --nodes and --workers', slow, async () => {
 });
 
 describe.skipIf(!hasTlc)('with TLC', slow, () => {
-  // option-twins-paxos.long.test.ts has the passing twin.
-  it('synod certificate --write', () =>
-    withProject(async (project) => {
-      edit(join(project, 'specs/Consensus.tla'), 'Next == /\\ chosen = {}', 'Next == /\\ TRUE');
-      edit(join(project, 'specs/models.json'), '"generated": 4,', '"generated": 13,');
-      const written = await run('--project . certificate MCConsensus --write', project);
-      expectRun(written, 1, 'the TypeScript code has');
-      expect(existsSync(join(project, 'traces/tlc/MCConsensus/certificate.json'))).toBe(false);
-    }));
-
   /** Each of the states 1 to 199 costs `Work`. The state 201 is the last that the search finds. */
   const fan = (invariant: string): string =>
     writeFiles({

@@ -143,10 +143,15 @@ export function withProject(action: (project: string) => void | Promise<void>): 
   });
 }
 
-/** Runs the unbundled CLI from a temporary tree in which one compiled file of a package is patched. */
+/**
+ * Runs the unbundled CLI from a temporary tree in which one compiled file of a package is patched.
+ *
+ * @param tool the directory of another program to run instead, which builds on the CLI
+ */
 export async function synodWith(
   change: { readonly package: string; readonly file: string; readonly from: string; readonly to: string },
   args: readonly string[],
+  tool = 'tools/trace',
 ): Promise<Run> {
   let run: Run | undefined;
   await withFolder(async (tree) => {
@@ -179,10 +184,12 @@ export async function synodWith(
       'formula-comparison',
       ...checkerPackages,
     ];
-    copy('tools/trace');
+    const tools = new Set(['tools/trace', tool]);
+    for (const dir of tools) copy(dir);
     for (const name of copied) copy(packageDir(root, name));
     const modules = join(tree, 'node_modules');
-    for (const dir of ['tools/trace', ...checkerPackages.map((name) => packageDir(root, name))]) {
+    linkDir(join(tree, 'tools/trace'), join(modules, '@synod/trace'));
+    for (const dir of [...tools, ...checkerPackages.map((name) => packageDir(root, name))]) {
       linkPackages(join(root, dir, 'node_modules'), modules, (name) => !copied.includes(name));
     }
     for (const name of copied) linkDir(join(tree, packageDir(root, name)), join(modules, '@synod', name));
@@ -197,7 +204,7 @@ export async function synodWith(
       writeFileSync(source, readFileSync(source, 'utf8').replace(change.from, change.to));
     for (const dir of ['specs', 'traces']) linkDir(join(root, dir), join(tree, dir));
     run = await synod(['--project', tree, ...args], {
-      main: join(tree, 'tools/trace/dist/main.js'),
+      main: join(tree, tool, 'dist/main.js'),
       cwd: tree,
     });
   });

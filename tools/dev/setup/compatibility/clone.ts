@@ -14,7 +14,7 @@ import type * as Runtime from '@synod/runtime';
 import type * as Schedules from '@synod/schedules';
 import type * as Services from '@synod/services';
 import type * as Simulator from '@synod/simulator';
-import type * as Trace from '@synod/trace';
+import type * as Trace from '@synod/trace/internal';
 import { packageDir } from '../packages.mjs';
 
 /** The root directory of this repository. */
@@ -35,7 +35,9 @@ function manifestOf(root: string, name: string): { dir: string; main: string; bi
   const isClone = existsSync(join(root, 'pnpm-workspace.yaml'));
   const dir = isClone ? join(root, packageDir(root, name)) : root;
   const { exports, bin } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
-  return { dir, main: exports[isClone ? '.' : `./${name}`].default, bin: bin?.synod };
+  // The CLI has only internal entry points.
+  const entry = isClone ? (exports['.'] ?? exports['./internal']) : exports[`./${name}`];
+  return { dir, main: entry?.default, bin: bin?.synod };
 }
 
 /** Imports the main entry point of `@synod/NAME`. */

@@ -2,16 +2,13 @@
 
 import { writeFile } from 'node:fs/promises';
 import { checkModel } from '@synod/explorer';
-import { catalogue } from '@synod/mutants';
 import { prove } from '@synod/prover';
 import { memorySink, recorder } from '@synod/recorder';
 import { clusterOf } from '@synod/roles';
 import { memoryDisk, memoryNetwork, openLedger, startNode } from '@synod/runtime';
-import { exceptions } from '@synod/specrefs';
 import { messageReader, readDump } from '@synod/tla';
 import { readBytes } from '@synod/tla/node';
 import { exitMeaning } from '@synod/tlc';
-import { program } from '@synod/trace';
 import {
   compiler,
   conformance,
@@ -38,9 +35,6 @@ console.log(`simulator: ${simulator()}`);
 console.log(`recorder: ${recorded()}`);
 console.log(`runtime: ${await node()}`);
 console.log(`tlc: ${exitMeaning(12)}`);
-console.log(`specrefs: ${exceptions.every(({ reason }) => reason.length > 0)}`);
-console.log(`mutants: ${(await catalogue()).length >= 40}`);
-console.log(`trace: ${program(() => {}).name()}`);
 
 /** Counts the states in a TLC dump. */
 async function dump(): Promise<string> {

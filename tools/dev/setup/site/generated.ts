@@ -1,5 +1,5 @@
 // The parts of the manual that only the site has, because elsewhere `--help` and the editor show them.
-import { program } from '@synod/trace';
+import { program } from '@synod/trace/internal';
 import { code, read } from './declarations.js';
 
 type Command = ReturnType<typeof program>;

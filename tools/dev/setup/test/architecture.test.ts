@@ -61,7 +61,7 @@ const allowedGroups: Record<string, RegExp> = {
   'packages/checker': /^packages\/(?:checker|shared)$/,
   'packages/cluster': /^packages\/(?:cluster|shared)$/,
   packages: /^packages(?:\/checker|\/shared)?$/,
-  'tools/selfcheck': /^packages/,
+  'tools/selfcheck': /^packages|^tools(?:\/selfcheck)?$/,
   tools: /^packages|^tools$/,
   'tools/dev': /^packages/,
 };
@@ -131,7 +131,7 @@ const listed = (imports: readonly Import[]) => imports.map(({ file, specifier })
 
 describe('packages', () => {
   it('are all in the table of allowed dependencies, or are known tools', () => {
-    const tools = ['trace', 'page', 'selfcheck/mutants', 'selfcheck/specrefs', 'selfcheck/trials'];
+    const tools = ['trace', 'page', 'selfcheck/commands', 'selfcheck/mutants', 'selfcheck/trials'];
     const expected = [...tools, 'dev/bench', 'dev/setup'].map((name) => `tools/${name}`);
     expect(dirs).toEqual([...Object.keys(allowedDependencies), ...expected].toSorted());
   });
@@ -143,8 +143,7 @@ describe('packages', () => {
 
   it.each(dirs)('%s depends only on the groups below it', (dir) => {
     const groups = dependenciesOf(dir).map((dependency) => dirname(dependency));
-    const isAllowed = (group: string) =>
-      allowedGroups[dirname(dir)]?.test(group) || (dir === 'tools/trace' && group === 'tools/selfcheck');
+    const isAllowed = (group: string) => allowedGroups[dirname(dir)]?.test(group);
     expect(groups.filter((group) => !isAllowed(group))).toEqual([]);
   });
 
@@ -168,13 +167,14 @@ describe('packages', () => {
     expect(listed(imports.filter(({ target }) => target.startsWith('tools/')))).toEqual([]);
   });
 
-  it('are private if and only if they are test support or under tools/dev', () => {
+  it('are private if and only if they are test support, self-checks or under tools/dev', () => {
     const privateFolders = dirs.filter((dir) => manifests.get(dir).private === true);
     expect(privateFolders).toEqual([
       'packages/shared/testing',
-      ...dirs.filter((dir) => dir.startsWith('tools/dev/')),
+      ...dirs.filter((dir) => /^tools\/(?:dev|selfcheck)\//.test(dir)),
     ]);
-    expect(dirs.flatMap(dependenciesOf).filter((dir) => privateFolders.includes(dir))).toEqual([]);
+    const shipped = dirs.filter((dir) => !privateFolders.includes(dir));
+    expect(shipped.flatMap(dependenciesOf).filter((dir) => privateFolders.includes(dir))).toEqual([]);
   });
 
   it('each have a README', () => {
@@ -203,7 +203,6 @@ describe.each<[string, Record<string, string>]>([
       checker: 'terminal loader command-table.ts supervise.ts',
       paxos: 'terminal checker',
       cluster: 'terminal checker',
-      selfcheck: 'terminal checker',
     },
   ],
   [
@@ -236,26 +235,6 @@ describe.each<[string, Record<string, string>]>([
   });
 });
 
-it('the CLI loads the self-check packages only on demand', () => {
-  const staticImports = importsIn(sourcesIn('tools/trace/src')).filter(({ kind }) => kind === 'static');
-  // The files that load a self-check package when they are imported.
-  const eager = new Set<string>();
-  const visit = (isTarget: (target: string) => boolean): void => {
-    for (const { file } of staticImports.filter(({ target }) => isTarget(target))) {
-      if (eager.has(file)) continue;
-      eager.add(file);
-      visit((target) => target === file);
-    }
-  };
-  visit((target) => target.startsWith('tools/selfcheck/'));
-  // Every command.ts is loaded to print the help, so it must not load a self-check package eagerly.
-  const isSelfCheckHandler = (file: string) =>
-    /^tools\/trace\/src\/selfcheck\/.*(?<!\/command\.ts)$/.test(file);
-  expect([...eager].filter((file) => !isSelfCheckHandler(file))).toEqual([
-    'tools/trace/src/cluster/local/fault-injection.ts',
-  ]);
-});
-
 it('no entry file renames an export', () => {
   const entryFiles = new Set(
     entryPoints(root).map(({ dir, module }) => join(dir, module.replace(/dist(.*)\.js/, 'src$1.ts'))),
@@ -285,7 +264,7 @@ describe('verdicts', () => {
     'the exit code of %s follows from a conclusion',
     (name) => {
       const [command = ''] = repositoryFiles(
-        new RegExp(`^tools/trace/src/(?:\\w+/${name}/|${name}-)command\\.ts$`),
+        new RegExp(`^tools/(?:trace|selfcheck/commands)/src/(?:(?:\\w+/)?${name}/|${name}-)command\\.ts$`),
       );
       expect(read(command)).toMatch(/defineCheckingCommand\(|(?:exitCodeOf|finishCheck)\(\s*await/);
     },

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { suiteScope, temporaryDir } from '@synod/testing';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { entryPoints } from '../packages.mjs';
 import { root } from './run.js';
 import { packRootPackage } from './tarballs.js';
@@ -148,11 +148,12 @@ it('a stack trace names the function that threw, and leads into a specification'
 });
 
 it('a failing guard has its line in the TypeScript source', slow, async () => {
-  const { status, output } = await runWithEmptyHome(
-    join(project, 'node_modules/.bin/synod'),
-    ['mutants', '--only', 'Paxos!Phase2b:m.bal>=→>', '--json'],
-    project,
-  );
-  expect(status, output).toBe(0);
-  expect(output).toMatch(/"decides": \[\s+\{[^}]*packages\/paxos\/src\/Phase2b\.ts",\s+"line": 12/);
+  const file = join(project, 'node_modules/synod/dist/paxos/dist/Phase2b.js');
+  const code = readFileSync(file, 'utf8');
+  writeFileSync(file, code.replace('m.bal >= at(', 'm.bal >  at('));
+  onTestFinished(() => writeFileSync(file, code));
+  const synod = join(project, 'node_modules/.bin/synod');
+  const { status, output } = await runWithEmptyHome(synod, ['check', 'MCPaxosOne'], project);
+  expect(status, output).toBe(1);
+  expect(output).toContain('packages/paxos/src/Phase2b.ts:12');
 });

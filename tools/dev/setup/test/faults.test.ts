@@ -36,5 +36,11 @@ it('there are at least 20 faults, and one in every shipped package', () => {
   const packagesWithoutFault = packageDirs(root).filter(
     (dir) => !faults.some(({ file }) => file.startsWith(`${dir}/`)),
   );
-  expect(packagesWithoutFault).toEqual(['packages/shared/testing', 'tools/dev/bench', 'tools/dev/setup']);
+  expect(packagesWithoutFault).toEqual([
+    'packages/shared/testing',
+    'tools/dev/bench',
+    'tools/dev/setup',
+    'tools/selfcheck/commands',
+    'tools/selfcheck/trials',
+  ]);
 });

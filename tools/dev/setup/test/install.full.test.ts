@@ -115,21 +115,8 @@ describe('from the tarball, with npm,', () => {
     [`coverage ${traces}/paxos.ndjson --model MCPaxosTiny`, 0, /^actions +4 +4 +100\.0/m],
     ['simulate --seeds 1..3', 0, /^conforms/m],
     ['cluster --rounds 1 --seed 1', 0, /^ +traces +1 of 1 instance conforms/m],
+    ['cluster --log --commands 200 --seed 1', 0, /^ +traces +[\d,]+ events conform/m],
     ['story highest-ballot', 0, /^ +- p1 receives a client request for A/m],
-    ['mutants --list --only Phase2b', 0, /packages\/paxos\/src\/Phase2b\.ts:\d+/],
-    [
-      'mutants --only Consensus!Inv',
-      0,
-      /^Consensus, formula +4\nMCConsensus, operator +3\n7 mutants, 0 not killed/m,
-    ],
-    ['mutants --only Consensus!Inv:s.chosen.size<=1→2 --json', 0, /"kind": "formula"/],
-    [
-      'mutants --only Paxos!Phase2b:m.bal>=→>',
-      0,
-      /conjunct: m\.bal >= maxBal\[a\] \(packages\/paxos\/src\/Phase2b\.ts/,
-    ],
-    ['mutants --only Log!Init', 0, /^ +MCLog: initial Init/m],
-    ['mutants --protocol --only store/two-revisions', 0, /a transaction created 2 revisions/],
   ])('synod %s', slow, async (command, exitCode, expectedText) => {
     const { status, output } = await synod(...command.split(' '));
     expect(output).toMatch(expectedText);

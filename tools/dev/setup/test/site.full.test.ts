@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { program } from '@synod/trace';
+import { program } from '@synod/trace/internal';
 import type { Page } from 'puppeteer-core';
 import { Application, DocumentReflection, PageEvent } from 'typedoc';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';

@@ -16,9 +16,9 @@ import { specificationsOf, transcriptionOf } from '@synod/models/internal';
 import { shortestPaths, type TransitionSystem } from '@synod/spec';
 import { key, SynodError } from '@synod/tla';
 import { notEvaluatedError, rethrowUnlessFromMutant } from './errors.js';
-import { type HostedModel, type MutatedModel } from './host.js';
 import { mutationModels } from './models.js';
 import type { Mutant } from './mutant.js';
+import type { MutatedModel, MutationModel } from './open-model.js';
 import type { Reach } from './reach.js';
 import { loadSpecification, type MutatedTree } from './tree.js';
 
@@ -41,33 +41,26 @@ export interface Kill {
   readonly decides: readonly Pick<Conjunct, 'text' | 'file' | 'line'>[];
 }
 
-export interface MutationModel {
-  readonly hosted: HostedModel;
-  /** The name under which its package exports the model's specification. */
-  readonly exportName: string;
-  readonly isSampled: boolean;
-}
-
 /**
  * Compares the mutated code with TLC's results for a model, and returns undefined if they conform. States and
  * transitions are compared first, because evaluating all operators takes most of the time. Comparisons that the mutation
  * cannot affect are skipped.
  */
 export async function checkMutantOnModel(
-  { hosted: model, exportName, isSampled }: MutationModel,
+  model: MutationModel,
   mutant: Mutant,
   tree: MutatedTree,
 ): Promise<Kill | undefined> {
-  const specification = await loadSpecification(tree, model.module, exportName);
+  const specification = await loadSpecification(tree, model.module, model.exportName);
   let mutated: MutatedModel | undefined;
   let divergence: Divergence | undefined;
   try {
     mutated = await model.open(specification, tree.urlOf(model.module));
-    const system = isSampled ? restrictToSample(mutated.system, model.expected.graph) : mutated.system;
+    const system = model.isSampled ? restrictToSample(mutated.system, model.expected.graph) : mutated.system;
     divergence = firstDivergence(system, model, mutant);
   } catch (error) {
     rethrowUnlessFromMutant(error);
-    if (mutated === undefined) await assertLoadsUnmutated(model, exportName);
+    if (mutated === undefined) await assertLoadsUnmutated(model, model.exportName);
     return { model: model.name, kind: 'error', what: (error as Error).message, decides: [] };
   }
   if (divergence === undefined) return undefined;
@@ -80,7 +73,7 @@ export async function checkMutantOnModel(
 }
 
 /** Throws unless the model loads without the mutant. Only then does a failure to load it count as a kill. */
-async function assertLoadsUnmutated(model: HostedModel, exportName: string): Promise<void> {
+async function assertLoadsUnmutated(model: MutationModel, exportName: string): Promise<void> {
   const { specification, url } = transcriptionOf(model.module);
   try {
     await model.open(specificationsOf(model.module)[exportName] ?? specification, url);
@@ -92,7 +85,7 @@ async function assertLoadsUnmutated(model: HostedModel, exportName: string): Pro
 /** Finds the first divergence among those that the mutation could cause. */
 function firstDivergence(
   system: TransitionSystem,
-  { name, expected }: HostedModel,
+  { name, expected }: MutationModel,
   { definition, reach: impact }: Mutant,
 ): Divergence | undefined {
   if (impact.what === 'operators') {
@@ -183,12 +176,9 @@ function pathSummary({
   return { depth: path.steps.length, state: Object.fromEntries(values), count };
 }
 
-/**
- * Maps a conjunct's path in the temporary copy back to the repository. In an installed package, the source maps yield
- * `node_modules/packages/…` instead of `node_modules/@synod/…`.
- */
+/** Maps a conjunct's path in the temporary copy back to the repository. */
 function toOriginalLocation({ text, file, line }: Conjunct): Kill['decides'][number] {
-  const inTree = /synod-mutant-\w+\/node_modules\/(?:@synod|packages)\/(\w+\/src\/.+)$/.exec(file)?.[1];
+  const inTree = /synod-mutant-\w+\/node_modules\/@synod\/(\w+\/src\/.+)$/.exec(file)?.[1];
   return { text, file: inTree === undefined ? file : `packages/${inTree}`, line };
 }
 

@@ -1,5 +1,5 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { packageDir } from './compiled-source.js';
@@ -30,7 +30,6 @@ export async function copyPackages(
       await symlink(resolvePackageDir(dependency, from), link, 'junction');
     }
   }
-  await linkSiblings(names, scope);
   return { dir, scope };
 }
 
@@ -41,23 +40,6 @@ function copyCompiledFiles(from: string, to: string): void {
     if (/\.d\.ts(?:\.map)?$|\.tsbuildinfo$/.test(entry.name)) continue;
     const copy = entry.isDirectory() ? copyCompiledFiles : copyFileSync;
     copy(join(from, entry.name), join(to, entry.name));
-  }
-}
-
-/**
- * When running from an installed `synod` package, symlinks the workspace packages that were not copied. In that layout,
- * each package is a subdirectory of `dist` and imports its siblings by relative path. Its package.json has no name and
- * does not list the siblings as dependencies.
- */
-async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {
-  const tlaDir = packageDir('tla');
-  const { name } = JSON.parse(await readFile(join(tlaDir, 'package.json'), 'utf8')) as {
-    readonly name?: string;
-  };
-  if (name !== undefined) return;
-  for (const sibling of await readdir(dirname(tlaDir))) {
-    if (!copied.includes(sibling))
-      await symlink(join(dirname(tlaDir), sibling), join(scope, sibling), 'junction');
   }
 }
 

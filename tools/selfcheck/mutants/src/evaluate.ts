@@ -1,8 +1,8 @@
 import type { CheckFormula } from './check-formula.js';
-import { checkMutantOnModel, type Kill, type MutationModel } from './check-model.js';
+import { checkMutantOnModel, type Kill } from './check-model.js';
 import type { Mutant } from './mutant.js';
+import type { MutationModel } from './open-model.js';
 import { withMutatedTree } from './tree.js';
-import type { Difference } from './witness.js';
 
 /** A job for a worker: test one mutant. */
 export interface Task {
@@ -19,7 +19,7 @@ export type Verdict =
   /** A model kills the mutant or, if none has to, the comparison of formulas does. */
   | { readonly type: 'caught'; readonly by: Kill }
   /** The mutant changes nothing: it is the same formula as the TLA+, and its witness says why. */
-  | ({ readonly type: 'equivalent' } & Difference)
+  | { readonly type: 'equivalent' }
   /** A check that must kill the mutant does not. If the other one does, `missedBy` names the check with the gap. */
   | { readonly type: 'survived'; readonly missedBy?: 'models' | 'formulas' }
   /** A model kills the mutant, so its witness is unnecessary. */
@@ -51,5 +51,5 @@ export async function evaluateMutant(task: Task, checks: Checks, scratch: string
   }
   // Without a stated reason, "the same formula" could be the very gap that this command looks for.
   if (!hasFormula || !hasWitness) return { type: 'survived' };
-  return { type: 'equivalent', test: mutant.definition, specified: mutant.original, damaged: mutant.mutated };
+  return { type: 'equivalent' };
 }

@@ -1,14 +1,3 @@
-import { openProject, type Project } from '@synod/models/internal';
-import { InputError } from '@synod/tla';
-
-/** A caller's own host may keep its models in any layout. The TLA+ modules are then the bundled ones. */
-export function projectAt(dir: string): Promise<Project> {
-  return openProject(dir).catch((error: unknown) => {
-    if (error instanceof InputError && error.code === 'no-models') return openProject(undefined);
-    throw error;
-  });
-}
-
 /**
  * The default models of `npm run conform`, with their modules. Mutants run against them in this order, so those that
  * kill the most mutants per second come first.

@@ -1,15 +1,15 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Project, transcriptions } from '@synod/models/internal';
+import { openProject, type Project, transcriptions } from '@synod/models/internal';
 import type { Specification } from '@synod/spec';
 import { SynodError } from '@synod/tla';
 import { type JobPool, jobPool } from '@synod/tla/node';
 import { moduleOf } from './compiled-source.js';
 import type { Task, Verdict } from './evaluate.js';
-import { mutationModels, projectAt } from './models.js';
+import { mutationModels } from './models.js';
 import type { Mutant } from './mutant.js';
-import { completeWitness, type StateWitness, type TestWitness, type Witness } from './witness.js';
+import type { Witness } from './witnesses.js';
 import type { WorkerData } from './worker.js';
 
 /** The verdict on a mutant, or `undecided` if it timed out or could not be evaluated. */
@@ -36,9 +36,7 @@ export interface RunOptions {
   /** The mutants to test: a subset of `all`. The mutant ids in `witnesses` are looked up in `all`. */
   readonly mutants: readonly Mutant[];
   readonly all: readonly Mutant[];
-  readonly witnesses: readonly (StateWitness | TestWitness)[];
-  /** The URL of a module whose `host` export provides the models. */
-  readonly host: string;
+  readonly witnesses: readonly Witness[];
   /** The directory of the project that contains the models. */
   readonly project: string;
   /** The number of worker threads. Defaults to the number of cores, up to 4. */
@@ -59,7 +57,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   const witnessOf = new Map(
     options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
   );
-  const project = await projectAt(options.project);
+  const project = await openProject(options.project);
   const tasks = options.mutants.map(
     (mutant): Task => ({
       mutant,
@@ -71,7 +69,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
 
   // Remove the whole directory at the end, because a terminated worker leaves its copies behind.
   const scratch = await mkdtemp(join(tmpdir(), 'synod-mutants-'));
-  const data: WorkerData = { host: options.host, project: options.project, scratch };
+  const data: WorkerData = { project: options.project, scratch };
   const pool = jobPool<Task, Verdict>({
     worker: new URL('./worker.js', import.meta.url),
     data,
@@ -87,7 +85,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
     const result = {
       mutant,
       outcome,
-      ...(witness && { witness: completeWitness(witness, mutant.definition) }),
+      ...(witness && { witness }),
     };
     options.onResult?.(result, ++done);
     return result;
@@ -97,10 +95,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
     await rm(scratch, { recursive: true, force: true });
   });
   const ids = new Set(options.all.map(({ id }) => id));
-  const referencedIds = options.witnesses.flatMap(({ mutants, beneath }) => [
-    ...mutants,
-    ...(beneath ? [beneath] : []),
-  ]);
+  const referencedIds = options.witnesses.flatMap(({ mutants }) => mutants);
   return {
     results,
     unknown: referencedIds.filter((id) => !ids.has(id)),

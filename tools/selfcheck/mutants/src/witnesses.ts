@@ -1,4 +1,9 @@
-import { completeWitness, type Witness } from './witness.js';
+/** The reason why no bounded model can kill some mutants. */
+export interface Witness {
+  readonly why: string;
+  /** The ids of the mutants. */
+  readonly mutants: readonly string[];
+}
 
 /**
  * The mutants of actions that change no reachable step, with the reason. TLC's states cannot kill them, so only the
@@ -32,4 +37,4 @@ export const witnesses: readonly Witness[] = [
     why: 'Only a vote has both an acceptor and a slot.',
     mutants: ["MultiPaxos!VotesIn:mm.type==='2b'→dropped"],
   },
-].map((witness) => completeWitness(witness, witness.mutants[0] ?? ''));
+];

@@ -1,34 +1,26 @@
 import { workerData } from 'node:worker_threads';
+import { openProject } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { serveJobs } from '@synod/tla/node';
 import { createFormulaCheck } from './check-formula.js';
-import type { MutationModel } from './check-model.js';
 import { evaluateMutant, type Task, type Verdict } from './evaluate.js';
-import type { Host, HostedModel } from './host.js';
-import { projectAt } from './models.js';
+import { type MutationModel, openMutationModel } from './open-model.js';
 
 /** The startup data of a worker thread. */
 export interface WorkerData {
-  /** The URL of the module that exports `host`, the {@link Host} that loads the models. */
-  readonly host: string;
   readonly project: string;
   /** The directory for mutated copies. The parent thread removes it. */
   readonly scratch: string;
 }
 
-const { host: url, project: dir, scratch } = workerData as WorkerData;
-const { host } = (await import(url)) as { host: Host };
-const project = await projectAt(dir);
+const { project: dir, scratch } = workerData as WorkerData;
+const project = await openProject(dir);
 const checkFormula = createFormulaCheck(project);
-const modelCache = new Map<string, HostedModel>();
+const models = new Map<string, Promise<MutationModel>>();
 
 /** Loads each model once, and only when a mutant needs it. */
-async function loadModel(name: string): Promise<MutationModel> {
-  const hosted = modelCache.get(name) ?? (await host.model(dir, name));
-  modelCache.set(name, hosted);
-  const entry = project.models.find((model) => model.name === name);
-  return { hosted, exportName: entry?.transcription ?? hosted.module, isSampled: entry?.sampled === true };
-}
+const loadModel = (name: string): Promise<MutationModel> =>
+  models.getOrInsertComputed(name, () => openMutationModel(project, name));
 
 serveJobs<Task, Verdict>(async (task) => {
   try {

@@ -1,31 +1,24 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { connectLog, type LogClient, type LogStatus } from '@synod/log';
 import { InputError } from '@synod/tla';
+import {
+  type Child,
+  createMembers,
+  type Members,
+  type MembersOptions,
+  startProcess,
+} from '@synod/trace/faults/internal';
+import type { MemberTask } from '@synod/trace/member/internal';
 import { type InjectedFaults, noFaults } from './faults/in-process.js';
-import type { Child, FaultTestHost } from './host.js';
-import { eventually, type Processes, superviseProcesses } from './processes.js';
 
-/** The argument of a member process. Members that run an earlier release read it too, so its property names must not change. */
-export interface MemberTask {
-  readonly id: string;
-  /** A replicated log of text lines, or the key-value store. `faulty store` is a store that supports fault injection but not membership changes. */
-  readonly program: 'log' | 'store' | 'faulty store';
-  /** The file to which the member writes all its commands or keys when it stops, one per line. */
-  readonly commands: string;
-  readonly options: {
-    /** The `HOST:PORT` of each member. */
-    readonly members: Readonly<Record<string, string>>;
-    readonly data: string;
-    readonly trace?: string;
-    readonly snapshotEvery: number;
-    /** The disk space that the member must keep free, in bytes. */
-    readonly reserve?: number;
-    /** The number of log slots retained before the latest snapshot. A member that lags further behind receives the snapshot. */
-    readonly limits?: { readonly kept: number };
-  };
+/** `faulty store` supports fault injection, but not membership changes. */
+type Program = 'store' | 'faulty store';
+
+/** The argument of a store's member process. */
+export interface StoreTask extends MemberTask {
+  readonly program: Program;
 }
 
 /** A JSON line to a member: its new fault settings (`trouble`), or a request to read a key. */
@@ -48,27 +41,8 @@ type StartOptions = {
   readonly isEarlier?: boolean;
 };
 
-/** A local cluster of log or store members, each in its own process. */
-export interface TestCluster extends Processes<StartOptions> {
-  readonly ids: readonly string[];
-  /** The `HOST:PORT` of each member. */
-  readonly addresses: Readonly<Record<string, string>>;
-  /** The commands or keys that a member wrote out when it stopped, or undefined if it wrote no file. */
-  readonly linesOf: (id: string) => readonly string[] | undefined;
-  /**
-   * Returns a connection to a member, reusing the previous one while it is open. Undefined if the member is
-   * unreachable.
-   */
-  readonly client: (id: string) => Promise<LogClient | undefined>;
-  /** Returns a member's status, or undefined if it does not respond. */
-  readonly status: (id: string) => Promise<LogStatus | undefined>;
-  /**
-   * Waits until there is a leader, and returns its id.
-   *
-   * @param except a deposed leader to ignore
-   * @throws if no leader is elected within 30 s
-   */
-  readonly leader: (except?: string) => Promise<string>;
+/** A local cluster of store members, each in its own process. */
+export interface TestCluster extends Members<StartOptions> {
   /** Changes the faults that are injected into a member. A restart clears them. */
   readonly trouble: (id: string, change: Partial<InjectedFaults>) => void;
   /**
@@ -80,103 +54,32 @@ export interface TestCluster extends Processes<StartOptions> {
   readonly ask: (id: string, key: string) => Promise<string | null>;
 }
 
-export interface TestClusterOptions extends Pick<MemberTask, 'program'> {
-  readonly host: FaultTestHost;
-  /** An empty directory for the members' data and traces. */
-  readonly folder: string;
-  /** The number of members (default: 3). */
-  readonly count?: number;
-  /** The number of command bytes between snapshots. */
-  readonly snapshotEvery: number;
-  /** The number of slots retained before the latest snapshot. */
-  readonly kept?: number;
-  /** Whether the members write traces (default: true). */
-  readonly isTraced?: boolean;
+export interface TestClusterOptions extends MembersOptions {
+  readonly program: Program;
   /** The directory of a built checkout of an earlier version. */
   readonly earlier?: string | undefined;
 }
 
-/** The time limits for a read at one member, for a status request, and for the election of a leader. */
-const timeoutsMs = { read: 3000, status: 200, leader: 30_000 };
+const readTimeoutMs = 3000;
 
-/** Allocates ports for a local cluster, without starting its members. */
+/** Allocates ports for a local store, without starting its members. */
 export async function createTestCluster(options: TestClusterOptions): Promise<TestCluster> {
-  const { host, folder, program, count = 3, snapshotEvery, kept, isTraced = true, earlier } = options;
-  const ids = Array.from({ length: count }, (_, i) => `a${i + 1}`);
-  const ports = await host.freePorts(count);
-  const addresses = Object.fromEntries(ids.map((id, i) => [id, `127.0.0.1:${ports[i]}`]));
+  const { program, earlier } = options;
   const entry = new URL('./member-process.js', import.meta.url);
   const earlierEntry = earlier === undefined ? entry : findEarlierEntry(earlier);
-  const commandsFile = (id: string): string => join(folder, `${id}.commands`);
-  const processes = superviseProcesses<StartOptions>(host, (id, { isEarlier = false, ...overrides } = {}) => {
-    const memberOptions: MemberTask['options'] = {
-      ...overrides,
-      members: addresses,
-      data: join(folder, id),
-      snapshotEvery,
-      ...(kept === undefined ? {} : { limits: { kept } }),
-      ...(isTraced ? { trace: join(folder, 'traces') } : {}),
-    };
-    const task: MemberTask = { id, program, commands: commandsFile(id), options: memberOptions };
-    // Earlier versions expect all options in one flat object, and select the store with `services`.
-    const earlierTask = { ...memberOptions, ...task, services: true };
-    const child = isEarlier ? host.startProcess(earlierEntry, earlierTask) : host.startProcess(entry, task);
-    control.attach(child);
-    return child;
-  });
-  const control = createControlChannel(processes.tell);
-  const { close, ...clients } = createClientPool(addresses);
-  return {
-    ...processes,
-    ...clients,
-    ...control,
-    ids,
-    addresses,
-    linesOf(id) {
-      const file = commandsFile(id);
-      return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : undefined;
+  const members = await createMembers<StartOptions>(
+    options,
+    (given, { isEarlier = false, ...overrides } = {}) => {
+      const task: StoreTask = { ...given, program, options: { ...given.options, ...overrides } };
+      // Earlier versions expect all options in one flat object, and select the store with `services`.
+      const earlierTask = { ...task.options, ...task, services: true };
+      const child = isEarlier ? startProcess(earlierEntry, earlierTask) : startProcess(entry, task);
+      control.attach(child);
+      return child;
     },
-    async stop() {
-      await close();
-      await processes.stop();
-    },
-  };
-}
-
-/** Manages a log client for each member. */
-function createClientPool(
-  addresses: TestCluster['addresses'],
-): Pick<TestCluster, 'client' | 'status' | 'leader'> & { readonly close: () => Promise<void> } {
-  const clients = new Map<string, Promise<LogClient | undefined>>();
-  const connect = (id: string): Promise<LogClient | undefined> =>
-    connectLog(addresses[id] ?? '', { connectTimeout: 2000 }).catch(() => undefined);
-  const client: TestCluster['client'] = async (id) => {
-    const connecting = clients.get(id);
-    const existing = await connecting;
-    if (existing?.isOpen === true) return existing;
-    // Concurrent callers share one connection attempt.
-    if (clients.get(id) === connecting) clients.set(id, connect(id));
-    return clients.get(id);
-  };
-  const status: TestCluster['status'] = async (id) => (await client(id))?.status().catch(() => undefined);
-  const reportedLeader = async (id: string): Promise<string | undefined> =>
-    (await Promise.race([status(id), delay(timeoutsMs.status, undefined, { ref: false })]))?.leader;
-  return {
-    client,
-    status,
-    async leader(except) {
-      const candidates = Object.keys(addresses).filter((id) => id !== except);
-      const leaderId = await eventually(async () => {
-        const reported = await Promise.all(candidates.map(reportedLeader));
-        return reported.find((id) => id !== undefined && id !== except);
-      }, timeoutsMs.leader);
-      if (leaderId !== undefined) return leaderId;
-      throw new Error(`no leader for ${timeoutsMs.leader / 1000} s, although a majority is healthy.`);
-    },
-    async close() {
-      await Promise.all([...clients.values()].map(async (connection) => (await connection)?.close()));
-    },
-  };
+  );
+  const control = createControlChannel(members.tell);
+  return { ...members, ...control };
 }
 
 /** Exchanges JSON lines with `faulty store` members over standard input and output. */
@@ -208,10 +111,7 @@ function createControlChannel(
         pendingReads.set(requestId, resolve);
       });
       send(id, { question: requestId, key });
-      const response = await Promise.race([
-        pendingResponse,
-        delay(timeoutsMs.read, undefined, { ref: false }),
-      ]);
+      const response = await Promise.race([pendingResponse, delay(readTimeoutMs, undefined, { ref: false })]);
       pendingReads.delete(requestId);
       if (response?.value === undefined) throw new Error(`${id} did not return a result`);
       return response.value;

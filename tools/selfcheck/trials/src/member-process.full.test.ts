@@ -6,11 +6,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import type { MemberTask } from './cluster.js';
+import type { StoreTask } from './cluster.js';
 
 const entry = resolve(import.meta.dirname, '../dist/member-process.js');
 
-test.each(['log', 'store', 'faulty store'] as const)('starts and stops a member: %s', async (program) => {
+test.each(['store', 'faulty store'] as const)('starts and stops a member: %s', async (program) => {
   const dir = mkdtempSync(join(tmpdir(), 'synod-member-'));
   try {
     const server = createServer().listen(0, '127.0.0.1');
@@ -18,7 +18,7 @@ test.each(['log', 'store', 'faulty store'] as const)('starts and stops a member:
     const { port } = server.address() as { readonly port: number };
     server.close();
     const options = { members: { a1: `127.0.0.1:${port}` }, data: join(dir, 'a1'), snapshotEvery: 65_536 };
-    const task: MemberTask = { id: 'a1', program, commands: join(dir, 'commands'), options };
+    const task: StoreTask = { id: 'a1', program, commands: join(dir, 'commands'), options };
     const member = spawn(process.execPath, [entry, JSON.stringify(task)]);
     const output = Promise.all([text(member.stdout), text(member.stderr)]);
     member.stdout.once('data', () => member.stdin.end());

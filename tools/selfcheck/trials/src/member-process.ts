@@ -1,5 +1,4 @@
-// Runs one member in its own process. The only argument is a `MemberTask` as JSON. The process exits when standard
-// input closes, so it never outlives its parent.
+// Runs one member of a store in its own process.
 import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type {
@@ -11,7 +10,8 @@ import type {
   StoreReply,
   StoreResult,
 } from '@synod/services';
-import type { MemberMessage, MemberTask, ReadResponse } from './cluster.js';
+import { runMember, untilStopped } from '@synod/trace/member/internal';
+import type { MemberMessage, ReadResponse, StoreTask } from './cluster.js';
 import { isInjected, withCorruption } from './faults/corrupted-value.js';
 import { installFailedAllocation } from './faults/failed-allocation.js';
 import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './faults/in-process.js';
@@ -21,72 +21,13 @@ type Store = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 /** The maximum peer message size and per-peer send queue size, in bytes. */
 const transportLimits = { frame: 67_108_864, queue: 134_217_728 };
 
-// Ctrl-C in a terminal signals the whole process group. The parent decides when this process stops.
-process.on('SIGINT', () => {});
-try {
-  const task = JSON.parse(process.argv[2] ?? '') as MemberTask;
-  await (task.program === 'log' ? runLog(task) : runStore(task));
-  process.stdin.pause().unref();
-} catch (error) {
-  const isExpected = error instanceof Error && 'code' in error;
-  console.error(isExpected ? `synod: ${error.message.replace(/\s*\n\s*/g, ' ')}` : error);
-  process.exit(2);
-}
-
-/**
- * Announces that the member is ready, and waits until it is stopped.
- *
- * @throws the member's fatal error, if any
- */
-async function untilStopped(
-  { id, options }: MemberTask,
-  member: { readonly stop: () => Promise<void>; readonly stopped: Promise<void> },
-): Promise<void> {
-  const stop = (): void => void member.stop().catch(() => {});
-  process.on('SIGTERM', stop);
-  process.stdin.once('end', stop).once('error', stop).resume();
-  // The parent may have exited already.
-  if (process.stdin.readableEnded) stop();
-  console.log(`${id} is ready at ${options.members[id]}`);
-  await member.stopped;
-}
-
-/** Runs a replicated log whose state machine is the list of all applied commands, one per line. */
-async function runLog(task: MemberTask): Promise<void> {
-  const [{ openLog }, { pinoLog }] = await Promise.all([import('@synod/log'), import('@synod/runtime')]);
-  const { id, options } = task;
-  let lines: string[] = [];
-  const log = await openLog({
-    ...options,
-    id,
-    log: await pinoLog(id, 'warn'),
-    *snapshot() {
-      const batchSize = 10_000;
-      for (let from = 0; from < lines.length; from += batchSize)
-        yield `${lines.slice(from, from + batchSize).join('\n')}\n`;
-    },
-  });
-  const apply = async (): Promise<void> => {
-    for await (const entry of log.entries()) {
-      if (entry.type === 'command') {
-        lines.push(Buffer.from(entry.command).toString());
-        continue;
-      }
-      const chunks: Uint8Array[] = [];
-      for await (const chunk of entry.chunks) chunks.push(chunk);
-      lines = Buffer.concat(chunks).toString().split('\n').slice(0, -1);
-    }
-  };
-  // If the member fails, both promises reject with its error.
-  await Promise.all([untilStopped(task, log), apply()]);
-  writeFileSync(task.commands, lines.map((line) => `${line}\n`).join(''));
-}
+await runMember(runStore);
 
 /**
  * Runs a key-value store. With fault injection (`faulty store`), it receives fault settings (`trouble`) and read
  * requests on standard input, one JSON object per line.
  */
-async function runStore(task: MemberTask): Promise<void> {
+async function runStore(task: StoreTask): Promise<void> {
   const { id, program, commands: dumpFile, options } = task;
   let faults = noFaults;
   let member: Store | undefined;
@@ -131,7 +72,7 @@ async function runStore(task: MemberTask): Promise<void> {
 
 /** Creates the storage and the transport of a store, with fault injection. */
 async function faultyIo(
-  { id, options: { members, data } }: MemberTask,
+  { id, options: { members, data } }: StoreTask,
   log: NonNullable<ReplicateOptions['log']>,
   currentFaults: () => typeof noFaults,
 ): Promise<Pick<ReplicateOptions, 'data' | 'transport'>> {

@@ -38,7 +38,7 @@ export function applyHelpText(
       if (term === '--cfg <file>')
         command.addOption(new Option('--config <file>', 'alias of --cfg').hideHelp());
     } else if (/^[<[]/.test(term)) command.argument(term, description);
-    else if (/^(?:synod|source) /.test(term)) examples.push(`  ${term}`);
+    else if (/^(?:synod|source|npm) /.test(term)) examples.push(`  ${term}`);
     else command.description(term);
   }
   if (examples.length === 0) return command;

@@ -113,12 +113,9 @@ instance "a \\"bill\\""
   });
 
   test.each([
-    [['ledger'], /either a path or --crash-test/],
-    [['ledger', 'somewhere', '--crash-test'], /or --crash-test, but not both/],
+    [['ledger'], /missing required argument 'path'/],
     [['ledger', 'somewhere'], /somewhere does not contain a write-ahead log/],
-    [['ledger', 'somewhere', '--every-value'], /requires --crash-test/],
     [['ledger', 'somewhere', '--verify'], /somewhere does not contain a write-ahead log/],
-    [['ledger', '--crash-test', '--verify'], /--verify .* cannot be used with --crash-test/],
     [['ledger', 'package.json'], /package.json is not a backup/],
   ])('rejects %j with a one-line error', async (args, message) => {
     const { status, stderr } = await synod(args);

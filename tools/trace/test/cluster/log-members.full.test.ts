@@ -4,16 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { settled } from '@synod/testing';
-import { createTestCluster, type TestCluster } from '@synod/trials';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { faultTestHost } from '../../src/cluster/local/fault-injection.js';
-import { terminalProgress } from '../../src/terminal/progress.js';
+import { createMembers, type Members } from '../../dist/cluster/local/faults/members.js';
 import { run } from './nodes.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
 
 /** Proposes a command at a member until it is acknowledged. The command may be in the log more than once. */
-async function propose(members: TestCluster, id: string, command: string): Promise<number> {
+async function propose(members: Members, id: string, command: string): Promise<number> {
   for (;;) {
     const client = await members.client(id);
     const index = await client?.propose(command).catch(() => undefined);
@@ -28,17 +26,15 @@ async function waitUntil(condition: () => boolean | Promise<boolean>): Promise<v
 }
 
 describe('a replicated log of real processes', () => {
-  let members: TestCluster;
+  let members: Members;
   let leader = '';
   let followers: readonly [string, string] = ['', ''];
 
   const leaderOf = async (id: string): Promise<string | undefined> => (await members.status(id))?.leader;
 
   beforeAll(async () => {
-    members = await createTestCluster({
-      host: faultTestHost(terminalProgress()),
+    members = await createMembers({
       folder: dir,
-      program: 'log',
       snapshotEvery: 16_777_216,
       isTraced: false,
     });

@@ -122,10 +122,10 @@ not checked: deadlock: not all states were explored
   });
 
   it('is inconclusive after an evaluation error, and shows the path to it', async () => {
-      const { status, stdout, stderr } = await lift('SPECIFICATION Past');
-      expect(status).toBe(2);
-      expect(stdout).toContain("    /\\ floor' = 1\n");
-      expect(stderr).toMatch(/^synod: .*Lift\.tla:20:\d+: .*1.*\n {2}20 \| .+\n +\| +\^\n$/);
+    const { status, stdout, stderr } = await lift('SPECIFICATION Past');
+    expect(status).toBe(2);
+    expect(stdout).toContain("    /\\ floor' = 1\n");
+    expect(stderr).toMatch(/^synod: .*Lift\.tla:20:\d+: .*1.*\n {2}20 \| .+\n +\| +\^\n$/);
   });
 
   it('stops at --limit and at --timeout', async () => {

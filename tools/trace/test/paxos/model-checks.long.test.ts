@@ -34,7 +34,6 @@ async function runEdited(
 
 it.each([
   ['MCPaxosOne', ['check']],
-  ['MCPaxosOne', ['certificate']],
   ['MCPaxosOne', ['simulate', '--seeds', '1', '--model']],
   ['MCConsensusLive', ['live']],
 ])('a false ASSUME in %s is an error for %j', async (model, args) => {

@@ -47,8 +47,6 @@ export interface ProtocolRunOptions {
   readonly hidden: readonly UndetectableBug[];
   /** The maximum number of runs per bug. Defaults to 2,000. */
   readonly seeds?: number | undefined;
-  /** The URL of a module that exports a `ProtocolHost`. */
-  readonly host: string;
   /** The project's root directory. */
   readonly project: string;
   /** The number of worker threads. Defaults to the number of cores, up to 4. It does not affect the results. */
@@ -72,9 +70,8 @@ const undetectableRuns = 100;
  */
 export async function runProtocolMutants(options: ProtocolRunOptions): Promise<ProtocolReport> {
   const start = performance.now();
-  const { host, project } = options;
   const scratch = await mkdtemp(join(tmpdir(), 'synod-protocol-mutants-'));
-  const data: WorkerData = { host, project, scratch };
+  const data: WorkerData = { project: options.project, scratch };
   const pool: Pool = jobPool({
     worker: new URL('./worker.js', import.meta.url),
     data,

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { backUp, connectStore, replicate, restoreBackup, store } from '@synod/services';
-import type { FaultTestHost } from '../host.js';
+import { freePorts } from '@synod/trace/faults/internal';
 
 /**
  * Backs up a running store, restores the backup as a new cluster in `dir`, and reads keys from that cluster.
@@ -9,7 +9,6 @@ import type { FaultTestHost } from '../host.js';
  * @returns the value of each key, or undefined if it does not exist
  */
 export async function readFromBackup(
-  host: Pick<FaultTestHost, 'freePorts'>,
   addresses: readonly string[],
   dir: string,
   keys: readonly string[],
@@ -17,7 +16,7 @@ export async function readFromBackup(
   mkdirSync(dir, { recursive: true });
   const file = join(dir, 'backup');
   await backUp(addresses, file);
-  const [port] = await host.freePorts(1);
+  const [port] = await freePorts(1);
   const address = `127.0.0.1:${port}`;
   const data = join(dir, 'b1');
   await restoreBackup(store, file, { id: 'b1', data, address, cluster: 'restored' });

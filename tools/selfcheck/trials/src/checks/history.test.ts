@@ -2,10 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readHistory } from '@synod/linearizable';
+import { checkHistories, createFindings, createHistory, type Findings } from '@synod/trace/faults/internal';
 import { expect, it, onTestFinished } from 'vitest';
-import { createFindings, type Findings } from '../report.js';
 import { type ServiceName, services } from '../workload/services.js';
-import { checkHistories, createHistory } from './history.js';
 
 type Outcome = readonly [f: string, answer: unknown, value?: string];
 

@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Processes } from '../processes.js';
-import type { Random } from '../random.js';
+import { type Processes, type Random } from '@synod/trace/faults/internal';
 import type { DeploymentReport } from '../suites/deployment-member.js';
 import type { Release } from '../workload/journal.js';
 

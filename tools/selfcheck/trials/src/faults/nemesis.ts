@@ -1,13 +1,17 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import {
+  countFault,
+  type Findings,
+  kill,
+  maxFaultMs,
+  pause,
+  pickRandom,
+  type Random,
+} from '@synod/trace/faults/internal';
 import type { TestCluster } from '../cluster.js';
-import { pickRandom, type Random } from '../random.js';
-import { countFault, type Findings } from '../report.js';
 
 /** A temporary fault that affects one member. */
 type Fault = 'kill' | 'pause' | 'partition' | 'slow disk' | 'failing disk' | 'clock skew';
-
-/** The maximum duration of a fault. It is long enough for an election to complete. */
-const maxFaultMs = 1500;
 
 interface FaultTarget {
   readonly members: TestCluster;
@@ -27,18 +31,10 @@ export async function injectFault(
   await faults[fault]({ variant: 0, ...target });
 }
 
-/** How to inject and heal each fault. `members.trouble` updates a member's fault settings, and `members.end` kills it. */
+/** How to inject and heal each fault. `members.trouble` updates a member's fault settings. */
 const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<void>>> = {
-  async kill({ members, id, durationMs }) {
-    await members.end(id);
-    await delay(durationMs / 3);
-    await members.start(id);
-  },
-  async pause({ members, id, durationMs }) {
-    members.signal(id, 'SIGSTOP');
-    await delay(durationMs);
-    members.signal(id, 'SIGCONT');
-  },
+  kill,
+  pause,
   /** Drops a member's incoming messages (`losesFrom`), its outgoing messages (`losesTo`), or both. */
   async partition({ members, id, durationMs, variant }) {
     const peers = members.ids.filter((other) => other !== id);
@@ -56,7 +52,7 @@ const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<
     const ended = members.untilEnded(id);
     members.trouble(id, { diskFails: true });
     await Promise.race([ended, delay(maxFaultMs, undefined, { ref: false })]);
-    await faults.kill({ members, id, durationMs, variant: 0 });
+    await kill({ members, id, durationMs });
   },
   /** The clock jumps by up to a day, and runs four times too fast or too slow. */
   async 'clock skew'({ members, id, durationMs, variant }) {
@@ -88,29 +84,4 @@ export async function injectRandomFaults(
       await injectFault(fault, { members, id, durationMs, variant }, findings);
     }),
   );
-}
-
-/** Kills and pauses members repeatedly until `stop` is aborted. All members are running when it resolves. */
-export async function killAndPauseUntil(
-  stop: AbortSignal,
-  members: TestCluster,
-  random: Random,
-  findings: Findings,
-): Promise<void> {
-  const { ids, failures } = members;
-  while (!stop.aborted && failures.length === 0) {
-    await delay(random() * 1200);
-    const target = pickRandom(random, ids as [string, ...string[]]);
-    const roll = random();
-    // Occasionally fail a second member, so that no majority remains.
-    const secondTarget =
-      roll > 0.15 && roll < 0.3 ? [ids[(ids.indexOf(target) + 1) % ids.length] ?? target] : [];
-    const fault = roll < 0.15 ? 'pause' : 'kill';
-    const durationMs = fault === 'pause' ? maxFaultMs : random() * 900;
-    // If a member fails to restart, `members.failures` has the reason.
-    const injected = [...new Set([target, ...secondTarget])].map((id) =>
-      injectFault(fault, { members, id, durationMs }, findings),
-    );
-    await Promise.allSettled(injected);
-  }
 }

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { type Findings } from '@synod/trace/faults/internal';
 import type { TestCluster } from '../cluster.js';
-import { type Findings } from '../report.js';
 import { injectFault } from './nemesis.js';
 
 /** A scripted sequence of faults, as opposed to a random one. */

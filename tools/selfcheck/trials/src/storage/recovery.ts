@@ -1,6 +1,5 @@
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { thousands } from '@synod/tla';
-import type { FaultTestHost, Progress } from '../host.js';
 
 /** The result of injecting one kind of fault into a node's storage, at every byte or disk operation. */
 export interface StorageTestResult {
@@ -28,7 +27,7 @@ export interface StorageOptions {
    * and to 255.
    */
   readonly everyValue?: boolean;
-  readonly progress?: Progress;
+  readonly progress?: (activity: string) => void;
 }
 
 /** The numbers of appended and acknowledged records. For a replicated log, these are numbers of slots. */
@@ -245,7 +244,7 @@ const generateBytes = (length: number, value: (i: number) => number): readonly n
 /** Formats the results as a table with one row per test, followed by examples of failures. */
 export function storageText(
   results: readonly StorageTestResult[],
-  table: FaultTestHost['table'],
+  table: (headings: readonly string[], rows: readonly (readonly string[])[]) => string,
   red: (text: string) => string,
 ): string {
   const headings = ['', 'records', 'bytes', 'cases', 'recovered', 'rejected', 'failed', 'time'];

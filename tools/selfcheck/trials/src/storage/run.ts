@@ -8,7 +8,7 @@ import {
   testIoErrors,
 } from './recovery.js';
 
-/** Runs `synod ledger --crash-test`: injects a crash or an I/O error at every disk operation, and corruption at every byte, of a node's storage. */
+/** Runs `selfcheck crash-test`: injects a crash or an I/O error at every disk operation, and corruption at every byte, of a node's storage. */
 export async function runStorageTests(
   options: Omit<StorageOptions, 'records'>,
 ): Promise<readonly StorageTestResult[]> {

@@ -4,20 +4,25 @@ import { backUp } from '@synod/services';
 import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
 import {
+  countFault,
+  createFindings,
+  ensureEmptyDirectory,
+  eventually,
+  type FaultTestOptions,
+  type FaultTestResult,
+  formatReport,
+  freePorts,
+  type Processes,
+  startProcess,
+  superviseProcesses,
+} from '@synod/trace/faults/internal';
+import {
   type DeploymentContext,
   deployments,
   faultyDeployments,
   nextVersion,
   restart,
 } from '../faults/deployments.js';
-import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
-import {
-  countFault,
-  createFindings,
-  type FaultTestOptions,
-  type FaultTestResult,
-  formatReport,
-} from '../report.js';
 import { journalProblem, type Payments, type Release, startPayments } from '../workload/journal.js';
 import type { DeploymentReport, DeploymentTask } from './deployment-member.js';
 
@@ -56,7 +61,7 @@ interface Members extends Processes<Release> {
 }
 
 /**
- * Runs `synod cluster --deployments`: each round deploys another release of an application under load. No acknowledged
+ * Runs `selfcheck deployments`: each round deploys another release of an application under load. No acknowledged
  * command may change or be lost, and no member may report a divergence. Faulty releases follow, in clusters of their own.
  */
 export async function runDeploymentTest(
@@ -133,7 +138,7 @@ async function withCluster(
   work: (cluster: Cluster) => Promise<void>,
 ): Promise<void> {
   const { findings, seed, progress } = run;
-  const members = await createMembers(run, setup);
+  const members = await createMembers(setup);
   const { ids } = members;
   let payments: Payments | undefined;
   let current = 'the first start';
@@ -159,17 +164,14 @@ async function withCluster(
   run.acknowledged += payments?.acknowledged.size ?? 0;
 }
 
-async function createMembers(
-  { host }: FaultTestOptions,
-  { folder, size, mayDiffer }: ClusterSetup,
-): Promise<Members> {
+async function createMembers({ folder, size, mayDiffer }: ClusterSetup): Promise<Members> {
   const ids = Array.from({ length: size }, (_, i) => `a${i + 1}`);
-  const ports = await host.freePorts(ids.length);
+  const ports = await freePorts(ids.length);
   const members = Object.fromEntries(ids.map((id, i) => [id, `127.0.0.1:${ports[i]}`]));
   const waiting = new Map<string, (report: DeploymentReport | undefined) => void>();
-  const processes = superviseProcesses<Release>(host, (id, release = firstRelease) => {
+  const processes = superviseProcesses<Release>((id, release = firstRelease) => {
     const task: DeploymentTask = { id, members, data: join(folder, id), release, mayDiffer };
-    const child = host.startProcess(new URL('./deployment-member.js', import.meta.url), task);
+    const child = startProcess(new URL('./deployment-member.js', import.meta.url), task);
     child.onSaid = (line) => {
       if (line.startsWith('{')) waiting.get(id)?.(JSON.parse(line) as DeploymentReport);
     };

@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore, getMemberStatuses } from '@synod/services';
+import { eventually } from '@synod/trace/faults/internal';
 import { readFromBackup } from '../checks/backup.js';
 import { corruptibleValue, victimFile } from '../faults/corrupted-value.js';
-import { eventually } from '../processes.js';
 import type { EventOptions, LifecycleEvent } from './lifecycle-event.js';
 
 /** The time limit for all members to report a quarantine, or its end. */
@@ -28,14 +28,14 @@ export function divergenceEvents(options: EventOptions): readonly LifecycleEvent
  * reach no client, backup or new member.
  */
 async function corruptValue(options: EventOptions, name: string, victim: string): Promise<void> {
-  const { host, members, folder, replace } = options;
+  const { members, folder, replace } = options;
   const addresses = Object.values(members.addresses);
   const key = `diverged/${name}`;
   const value = corruptibleValue((await members.status(victim))?.disk ?? '');
   const client = await connectStore([members.addresses[victim] ?? ''], { timeout: timeoutMs });
   const expectAfter = async (step: string, quarantined: readonly string[]): Promise<void> => {
     // The backup comes first, because no periodic check may have found the wrong value yet.
-    const [restored] = await readFromBackup(host, addresses, join(folder, key, step), [key]);
+    const [restored] = await readFromBackup(addresses, join(folder, key, step), [key]);
     if (restored !== value) throw new Error(`after the ${step}, a backup has the value "${restored}".`);
     await awaitQuarantine(addresses, quarantined, step);
     for (const stale of [false, true]) {

@@ -30,7 +30,7 @@ type Recover = (id: string) => Promise<void>;
 
 /** Each victim must exit. The client must get the result, and it and a backup must find the transaction applied once. */
 async function failTransaction(
-  { host, members, folder }: EventOptions,
+  { members, folder }: EventOptions,
   name: string,
   victims: readonly string[],
   recover: Recover,
@@ -49,7 +49,7 @@ async function failTransaction(
     const recoveries = victims.map((id) => expectExit(members, id).then(() => recover(id)));
     const backUpWhileRecovering = async (): Promise<void> => {
       await client.txn({ compare: [], success });
-      const restored = await readFromBackup(host, addresses, join(folder, name, 'restored'), keys);
+      const restored = await readFromBackup(addresses, join(folder, name, 'restored'), keys);
       if (restored.some((value, i) => value !== values[i]))
         throw new Error('a backup lacks part of the transaction.');
     };

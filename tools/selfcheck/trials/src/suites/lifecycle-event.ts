@@ -1,5 +1,4 @@
 import type { TestCluster } from '../cluster.js';
-import type { FaultTestHost } from '../host.js';
 
 /** An operational event of the lifecycle test. */
 export interface LifecycleEvent {
@@ -8,7 +7,6 @@ export interface LifecycleEvent {
 }
 
 export interface EventOptions {
-  readonly host: Pick<FaultTestHost, 'freePorts'>;
   readonly members: TestCluster;
   readonly folder: string;
   /** Wipes a member's data and adds it back as its own replacement. */

@@ -7,13 +7,21 @@ import { promisify } from 'node:util';
 import type { LogStatus } from '@synod/log';
 import { connectStore, type StoreClient } from '@synod/services';
 import { thousands } from '@synod/tla';
+import {
+  changeMembers,
+  createFindings,
+  ensureEmptyDirectory,
+  eventually,
+  type FaultTestOptions,
+  type FaultTestResult,
+  formatReport,
+  waitUntilJoined,
+  withCheckedMembers,
+} from '@synod/trace/faults/internal';
+import { colours, plainTable } from '@synod/trace/internal';
 import { readFromBackup } from '../checks/backup.js';
-import { withCheckedCluster } from '../checks/members.js';
-import type { TestCluster } from '../cluster.js';
+import { createTestCluster, type TestCluster } from '../cluster.js';
 import { injectFault } from '../faults/nemesis.js';
-import type { FaultTestHost } from '../host.js';
-import { ensureEmptyDirectory, eventually } from '../processes.js';
-import { createFindings, type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
 import { openClients, runWorkload } from '../workload/clients.js';
 import { divergenceEvents } from './divergence.js';
 import { failedCommandEvents } from './failed-command.js';
@@ -31,22 +39,23 @@ export interface LifecycleTestOptions extends FaultTestOptions {
 const settleMs = 1000;
 
 /**
- * Runs the lifecycle test, `synod cluster --lifecycle`. Clients use all services while the members of a store are upgraded,
+ * Runs the lifecycle test, `selfcheck lifecycle`. Clients use all services while the members of a store are upgraded,
  * killed, paused and replaced, commands fail halfway, a disk fills up, and a backup is restored. Then it checks the clients' histories and the
  * members' traces.
  */
 export async function runLifecycleTest(options: LifecycleTestOptions): Promise<FaultTestResult> {
-  const { host, folder, minutes, seed, earlier, signal, progress } = options;
+  const { folder, minutes, seed, earlier, signal, progress } = options;
   ensureEmptyDirectory(folder);
   const startedAt = performance.now();
   const findings = createFindings();
   const { failures } = findings;
   const latencies: (readonly [event: string, maxLatency: string])[] = [];
   let eventCount = 0;
-  const clusterOptions = { host, folder, program: 'store', snapshotEvery: 262_144, earlier } as const;
-  await withCheckedCluster(clusterOptions, findings, async (members) => {
+  const members = await createTestCluster({ folder, program: 'store', snapshotEvery: 262_144, earlier });
+  const startOptions = { isEarlier: earlier !== undefined };
+  await withCheckedMembers(members, { findings, progress, startOptions }, async () => {
     const clients = await openClients(members);
-    const events = lifecycleEvents({ host, members, folder, testsUpgrade: earlier !== undefined }).filter(
+    const events = lifecycleEvents({ members, folder, testsUpgrade: earlier !== undefined }).filter(
       ({ name }) => options.only?.test(name) ?? true,
     );
     eventCount = events.length;
@@ -75,7 +84,7 @@ export async function runLifecycleTest(options: LifecycleTestOptions): Promise<F
       ['clients', `${thousands(calls)} operations checked`],
       ['members', `${thousands(findings.events)} steps validated against ReplicatedLog.tla`],
     ],
-    table: host.table(['event', 'max write latency'], latencies),
+    table: plainTable(['event', 'max write latency'], latencies, colours(false)),
     isIncomplete: latencies.length < eventCount,
     folder,
     ...findings,
@@ -129,7 +138,6 @@ async function measureWriteLatency(
 }
 
 interface LifecycleEventOptions {
-  readonly host: FaultTestHost;
   readonly members: TestCluster;
   readonly folder: string;
   /** Whether the members start on an earlier version. */
@@ -192,7 +200,7 @@ async function awaitStatus(
 }
 
 /** Deletes a member's data, restarts it empty, and adds it back as its own replacement. */
-async function wipeAndReplace({ host, members, folder }: LifecycleEventOptions, id: string): Promise<void> {
+async function wipeAndReplace({ members, folder }: LifecycleEventOptions, id: string): Promise<void> {
   await members.end(id);
   rmSync(join(folder, id), { recursive: true, force: true });
   const started = members.start(id);
@@ -200,7 +208,10 @@ async function wipeAndReplace({ host, members, folder }: LifecycleEventOptions, 
     started,
     awaitStatus(members, id, 'it is waiting to be added', ({ joining }) => joining !== undefined),
   ]);
-  await host.replaceMember(Object.values(members.addresses), id, statusTimeoutMs);
+  const addresses = Object.values(members.addresses);
+  const result = await changeMembers({ addresses }, { type: 'replace', id }, statusTimeoutMs);
+  if ('rejection' in result) throw new Error(result.rejection);
+  await waitUntilJoined({}, id, result.configuration, statusTimeoutMs, () => {});
   await started;
 }
 
@@ -234,12 +245,12 @@ async function fillDisk({ members, folder }: LifecycleEventOptions, id: string):
  * Backs up the running store and restores it as a new cluster, which must contain a write acknowledged before the
  * backup.
  */
-async function restoreToNewCluster({ host, members, folder }: LifecycleEventOptions): Promise<void> {
+async function restoreToNewCluster({ members, folder }: LifecycleEventOptions): Promise<void> {
   const addresses = Object.values(members.addresses);
   const client = await connectStore(addresses);
   const { revision } = await client.put('before the backup', 'yes');
   await client.close();
-  const [value] = await readFromBackup(host, addresses, join(folder, 'restored'), ['before the backup']);
+  const [value] = await readFromBackup(addresses, join(folder, 'restored'), ['before the backup']);
   if (value !== 'yes')
     throw new Error(
       `the restored store is missing revision ${revision}, which was acknowledged before the backup.`,

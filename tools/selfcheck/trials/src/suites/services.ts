@@ -2,20 +2,21 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
-import { withCheckedCluster } from '../checks/members.js';
-import type { TestCluster } from '../cluster.js';
-import { injectRandomFaults } from '../faults/nemesis.js';
-import { type Scenario, scenarios } from '../faults/scenarios.js';
-import { ensureEmptyDirectory } from '../processes.js';
 import {
   countFault,
   createFindings,
+  ensureEmptyDirectory,
   type FaultTestOptions,
   type FaultTestResult,
   type Findings,
   formatReport,
   hasPassed,
-} from '../report.js';
+  withCheckedMembers,
+} from '@synod/trace/faults/internal';
+import { colours, plainTable } from '@synod/trace/internal';
+import { createTestCluster, type TestCluster } from '../cluster.js';
+import { injectRandomFaults } from '../faults/nemesis.js';
+import { type Scenario, scenarios } from '../faults/scenarios.js';
 import { type Clients, openClients, runWorkload } from '../workload/clients.js';
 
 export interface ServicesTestOptions extends FaultTestOptions {
@@ -37,11 +38,11 @@ const scenarioOrder: readonly Scenario[] = [
 ];
 
 /**
- * Runs `synod cluster --services`: in each round, clients use all services while faults are injected. Checks the
+ * Runs `selfcheck services`: in each round, clients use all services while faults are injected. Checks the
  * clients' histories and the members' traces, and stops after the first cluster that does not pass.
  */
 export async function runServicesTest(options: ServicesTestOptions): Promise<FaultTestResult> {
-  const { host, folder, rounds: requestedRounds, seed, keep, signal } = options;
+  const { folder, rounds: requestedRounds, seed, keep, signal } = options;
   ensureEmptyDirectory(folder);
   const startedAt = performance.now();
   const findings = createFindings();
@@ -70,14 +71,14 @@ export async function runServicesTest(options: ServicesTestOptions): Promise<Fau
       ['members', `${thousands(findings.events)} steps validated against ReplicatedLog.tla`],
       ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
     ],
-    table: host.table(['service', 'operations', 'outcome unknown'], rows),
+    table: plainTable(['service', 'operations', 'outcome unknown'], rows, colours(false)),
     interrupted:
       rounds < requestedRounds ? `${rounds} of ${counted(requestedRounds, 'round')} completed` : undefined,
     isIncomplete: rounds === 0,
     folder,
     ...findings,
     advice: [
-      `To repeat the same faults: synod cluster --services --rounds ${rounds - roundsBeforeCluster} --seed ${seed + roundsBeforeCluster}`,
+      `To repeat the same faults: npm run selfcheck -- services --rounds ${rounds - roundsBeforeCluster} --seed ${seed + roundsBeforeCluster}`,
       'Run "synod history" on a saved store, variable or lock history for details.',
     ],
   });
@@ -89,23 +90,20 @@ export async function runServicesTest(options: ServicesTestOptions): Promise<Fau
  * @returns the number of rounds completed
  */
 async function runCluster(options: ServicesTestOptions, findings: Findings): Promise<number> {
-  const { host, folder, rounds, seed, signal, progress } = options;
+  const { folder, rounds, seed, signal, progress } = options;
   let completed = 0;
   // Snapshot often and retain few log entries, so that restarted members must install snapshots.
   const frequentSnapshots = { snapshotEvery: 65_536, kept: 20 };
-  await withCheckedCluster(
-    { host, folder, program: 'faulty store', ...frequentSnapshots },
-    findings,
-    async (members) => {
-      const clients = await openClients(members);
-      const shouldStop = (): boolean => signal.aborted || !hasPassed(findings) || members.failures.length > 0;
-      for (; completed < Math.min(rounds, maxRoundsPerCluster) && !shouldStop(); completed += 1) {
-        progress(`round ${completed + 1}, ${rounds - completed - 1} remaining`);
-        await runRound({ folder, members, clients, seed: seed + completed }, findings);
-      }
-      await clients.close();
-    },
-  );
+  const members = await createTestCluster({ folder, program: 'faulty store', ...frequentSnapshots });
+  await withCheckedMembers(members, { findings, progress }, async () => {
+    const clients = await openClients(members);
+    const shouldStop = (): boolean => signal.aborted || !hasPassed(findings) || members.failures.length > 0;
+    for (; completed < Math.min(rounds, maxRoundsPerCluster) && !shouldStop(); completed += 1) {
+      progress(`round ${completed + 1}, ${rounds - completed - 1} remaining`);
+      await runRound({ folder, members, clients, seed: seed + completed }, findings);
+    }
+    await clients.close();
+  });
   return completed;
 }
 

@@ -3,8 +3,18 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connectStore, ServiceError, type StoreClient } from '@synod/services';
 import { thousands } from '@synod/tla';
-import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
-import { type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
+import {
+  ensureEmptyDirectory,
+  eventually,
+  type FaultTestOptions,
+  type FaultTestResult,
+  formatReport,
+  freePorts,
+  type Processes,
+  startProcess,
+  superviseProcesses,
+} from '@synod/trace/faults/internal';
+import { colours, plainTable } from '@synod/trace/internal';
 import { type SoakData, soakKey, soakValue, writePasses } from '../workload/soak-data.js';
 import type { SoakReport, SoakTask } from './soak-member.js';
 
@@ -37,12 +47,12 @@ const maxRssBytes = (storedBytes: number): number => 2.5 * storedBytes + 200e6;
 const megabytes = (bytes: number): string => `${thousands(Math.round(bytes / 1e6))} MB`;
 
 /**
- * `synod cluster --soak`: fills three members to the quota and overwrites every key twice. It runs once with large
+ * `selfcheck soak`: fills three members to the quota and overwrites every key twice. It runs once with large
  * values and once with small ones, each time on a new cluster. The leader is killed and restarted during the writes.
  * No member may exit, lose a write, or exceed its memory limit.
  */
 export async function runSoakTest(options: SoakTestOptions): Promise<FaultTestResult> {
-  const { host, folder, quotaBytes, signal } = options;
+  const { folder, quotaBytes, signal } = options;
   ensureEmptyDirectory(folder);
   const failures: string[] = [];
   const rows: (readonly string[])[] = [];
@@ -66,7 +76,7 @@ export async function runSoakTest(options: SoakTestOptions): Promise<FaultTestRe
   return formatReport({
     title: `soak test with a quota of ${megabytes(quotaBytes)}`,
     lines: [['workloads', `${rows.length} of ${workloads.length} completed`]],
-    table: host.table(headings, rows),
+    table: plainTable(headings, rows, colours(false)),
     isIncomplete: rows.length < workloads.length,
     folder,
     failures,
@@ -138,8 +148,8 @@ interface SoakCluster extends Processes<never> {
   };
 }
 
-async function createSoakCluster({ host, folder }: SoakTestOptions, data: SoakData): Promise<SoakCluster> {
-  const ports = (await host.freePorts(2 * ids.length)).map((port) => `127.0.0.1:${port}`);
+async function createSoakCluster({ folder }: SoakTestOptions, data: SoakData): Promise<SoakCluster> {
+  const ports = (await freePorts(2 * ids.length)).map((port) => `127.0.0.1:${port}`);
   const addresses = ports.slice(0, ids.length);
   const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i] as string]));
   const latestReports = new Map<string, SoakReport>();
@@ -149,11 +159,11 @@ async function createSoakCluster({ host, folder }: SoakTestOptions, data: SoakDa
     snapshots: new Set(),
     ballots: new Set(),
   };
-  const processes = superviseProcesses<never>(host, (id) => {
+  const processes = superviseProcesses<never>((id) => {
     const http = ports[ids.length + ids.indexOf(id)] as string;
     const configuration = { id, cluster, members, http, etcd: '127.0.0.1:0', data: join(folder, id) };
     const task: SoakTask = { id, configuration, data };
-    const child = host.startProcess(new URL('./soak-member.js', import.meta.url), task);
+    const child = startProcess(new URL('./soak-member.js', import.meta.url), task);
     // Each line of the member's standard output is a report.
     child.onSaid = (line) => {
       const report = JSON.parse(line) as SoakReport;

@@ -1,12 +1,17 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { connectStore, type StoreClient } from '@synod/services';
 import { randomNumbers } from '@synod/spec';
-import { type Caller, checkHistories, createHistory, type History } from '../checks/history.js';
+import {
+  type Caller,
+  checkHistories,
+  createHistory,
+  eventually,
+  type Findings,
+  type History,
+  pickRandom,
+} from '@synod/trace/faults/internal';
 import type { TestCluster } from '../cluster.js';
 import { type Workload } from '../faults/scenarios.js';
-import { eventually } from '../processes.js';
-import { pickRandom } from '../random.js';
-import type { Findings } from '../report.js';
 import { type ServiceName, services, type Worker, write } from './services.js';
 
 /** A client that exercises one service. */

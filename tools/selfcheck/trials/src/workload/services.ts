@@ -1,7 +1,12 @@
 import { lock, type Model, register, store } from '@synod/linearizable';
 import type { StoreClient, StoredKeyValue } from '@synod/services';
-import type { Call, Caller } from '../checks/history.js';
-import { pickRandom, type Random } from '../random.js';
+import {
+  type Call,
+  type Caller,
+  pickRandom,
+  type Random,
+  writeOnceRegister,
+} from '@synod/trace/faults/internal';
 
 /** The context in which a client calls a service on one key and records the calls. */
 export interface Worker {
@@ -51,18 +56,6 @@ const counter: Model<number> = {
     return answer === undefined || answer === next ? next : undefined;
   },
   answer: (count, f) => (f === 'add' ? count + 1 : count),
-};
-
-/** A write-once register: `propose` returns the decided value, whichever client proposed it. */
-const writeOnceRegister: Model = {
-  name: 'decided value',
-  init: null,
-  reads: (f) => f === 'read',
-  step(value, f, proposed, answer) {
-    const next = f === 'propose' ? (value ?? proposed) : value;
-    return answer === undefined || answer === next ? next : undefined;
-  },
-  answer: (value, f, proposed) => (f === 'propose' ? (value ?? proposed) : value),
 };
 
 let valueCount = 0;

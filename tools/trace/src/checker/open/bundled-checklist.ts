@@ -5,7 +5,7 @@ import { engineChecklist, openEngine } from '@synod/conformance/internal';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 
 /**
- * The policy of `synod certificate` and `synod simulate --model`, which use a model only for its states and transitions.
+ * The policy of `selfcheck certificate` and `synod simulate --model`, which use a model only for its states and transitions.
  * The TypeScript code that they run cannot apply a constraint.
  */
 export const graphOnlyPolicy: Policy = {

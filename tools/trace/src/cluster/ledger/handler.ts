@@ -1,10 +1,6 @@
 import { inspectLogs } from '@synod/log';
 import { inspectLedger } from '@synod/runtime';
-import { InputError } from '@synod/tla';
-import { colours } from '../../terminal/display.js';
 import { resultJson, successJson } from '../../terminal/json-result.js';
-import { terminalProgress } from '../../terminal/progress.js';
-import { plainTable } from '../../terminal/table.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';
 import { ledgerText, logJson, logText } from './text.js';
@@ -13,23 +9,11 @@ import { isFile, verify } from './verify.js';
 /**
  * Runs `synod ledger`, which prints or verifies a write-ahead log (WAL).
  *
- * @returns the exit code: 1 if `--crash-test` or `--verify` finds a problem, 2 if the printed WAL is corrupt
+ * @returns the exit code: 1 if `--verify` finds a problem, 2 if the printed WAL is corrupt
  * @throws InputError if there is no WAL
  */
-export async function ledgerCommand(dir: string | undefined, options: LedgerOptions): Promise<number> {
-  const { crashTest = false, everyValue = false, verify: shouldVerify = false, json = false } = options;
-  if ((dir === undefined) !== crashTest) {
-    throw new InputError('options', 'specify either a path or --crash-test, but not both');
-  }
-  if (everyValue && !crashTest) throw new InputError('options', '--every-value requires --crash-test');
-  if (dir === undefined) {
-    if (shouldVerify)
-      throw new InputError(
-        'options',
-        '--verify checks a data directory or a backup, and cannot be used with --crash-test',
-      );
-    return runCrashTest(options);
-  }
+export function ledgerCommand(dir: string, options: LedgerOptions): Promise<number> {
+  const { verify: shouldVerify = false, json = false } = options;
   return withUserErrors(async () =>
     shouldVerify || (await isFile(dir)) ? verify(dir, json) : printRecords(dir, options),
   );
@@ -66,17 +50,4 @@ async function printRecords(dir: string, { json = false }: LedgerOptions): Promi
     `synod: ${file} is corrupt at byte ${contents.at}: ${reason}. The node will refuse to start.`,
   );
   return 2;
-}
-
-async function runCrashTest({ json = false, everyValue = false, color }: LedgerOptions): Promise<number> {
-  const { storageText, runStorageTests } = await import('@synod/trials');
-  const progress = terminalProgress();
-  const results = await runStorageTests({ everyValue, progress });
-  progress.done();
-  const exitCode = results.some(({ wrong: failures }) => failures > 0) ? 1 : 0;
-  const paint = colours(color);
-  const text = (): string =>
-    storageText(results, (headings, rows) => plainTable(headings, rows, paint), paint.red);
-  console.log(json ? resultJson(exitCode, { trials: results }) : text());
-  return exitCode;
 }

@@ -1,11 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 import { defaultInstance } from '../propose/commands.js';
 import { sendToAnyNode } from '../propose/request.js';
-import { withUserErrors } from '../user-errors.js';
+import { runInDataDir } from './data-dir.js';
 import { createLocalCluster, type LocalCluster, withRunningNodes } from './nodes.js';
 import type { LogLine } from './processes.js';
 
@@ -15,50 +11,23 @@ import type { LogLine } from './processes.js';
  * @returns the exit code: 1 if a check fails, for example with `--rounds` or `--propose`; 2 on an error, such as
  * a node that exits unexpectedly
  */
-export async function clusterCommand(options: ClusterCommandOptions): Promise<0 | 1 | 2> {
+export async function clusterCommand(options: ClusterCommandOptions): Promise<number> {
   validateOptions(options);
-  validateSoakOptions(options);
-  validateDeploymentOptions(options);
-  return withUserErrors(() => untilInterrupted((signal) => runInDataDir(options, signal)));
-}
-
-/** Runs in `--data` or a temporary directory. The latter is removed even after a signal, but kept if the run returns a nonzero code. */
-async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
-  const { data } = options;
-  const dir = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));
-  let keepsData = data !== undefined;
-  try {
-    const exitCode = await run(dir, options, signal);
-    keepsData ||= exitCode !== 0;
-    return exitCode;
-  } finally {
-    if (!keepsData) rmSync(dir, { recursive: true, force: true });
+  const { data, nodes, propose, rounds, log, commands = 10_000, decisionTimeout } = options;
+  if (log === true || rounds !== undefined) {
+    const { runFaultTest } = await import('./faults/run.js');
+    return runFaultTest(options, async (common) => {
+      if (rounds === undefined)
+        return (await import('./faults/replicated-log.js')).runLogTest({ ...common, nodes, commands });
+      const { runSingleDecreeTest } = await import('./faults/single-decree.js');
+      return runSingleDecreeTest({ ...common, nodes, rounds, bound: decisionTimeout * 1000 });
+    });
   }
-}
-
-async function run(dir: string, options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
-  const { nodes, propose } = options;
-  if (isFaultInjection(options)) {
-    const { runFaultInjection } = await import('./fault-injection.js');
-    return runFaultInjection(dir, options, signal);
-  }
-  const cluster = await createLocalCluster(dir, { nodes });
-  if (propose === undefined) return runUntilInterrupted(cluster, signal);
-  return (await runOnce(cluster, parseProposals(propose))) ? 0 : 1;
-}
-
-/** Whether the options select a fault-injection test rather than a plain cluster. */
-function isFaultInjection({
-  rounds,
-  log,
-  services,
-  lifecycle,
-  soak,
-  deployments,
-}: ClusterCommandOptions): boolean {
-  return (
-    (rounds ?? lifecycle ?? soak) !== undefined || log === true || services === true || deployments === true
-  );
+  return runInDataDir(data, async (dir, signal) => {
+    const cluster = await createLocalCluster(dir, { nodes });
+    if (propose === undefined) return runUntilInterrupted(cluster, signal);
+    return (await runOnce(cluster, parseProposals(propose))) ? 0 : 1;
+  });
 }
 
 function parseProposals(text: string): readonly string[] {
@@ -68,34 +37,7 @@ function parseProposals(text: string): readonly string[] {
   return values;
 }
 
-function validateDeploymentOptions(options: ClusterCommandOptions): void {
-  const { deployments, services, log, propose, lifecycle, soak, nodes } = options;
-  if (
-    deployments === true &&
-    ((services ?? log ?? propose ?? lifecycle ?? soak) !== undefined || nodes !== 3)
-  )
-    throw new InputError(
-      'options',
-      '--deployments is a separate test with 3 nodes, and takes only --rounds, --seed and --data',
-    );
-}
-
-function validateOptions(options: ClusterCommandOptions): void {
-  const { nodes, propose, rounds, seed, log, commands, services, lifecycle, upgradeFrom } = options;
-  if (lifecycle !== undefined && (services ?? log ?? propose ?? rounds) !== undefined)
-    throw new InputError(
-      'options',
-      '--lifecycle is a separate test and cannot be used with --services, --log, --propose or --rounds',
-    );
-  if (lifecycle === undefined && upgradeFrom !== undefined)
-    throw new InputError('options', '--upgrade-from requires --lifecycle');
-  if (services === true && (log === true || propose !== undefined))
-    throw new InputError(
-      'options',
-      '--services is a separate test and cannot be used with --log or --propose',
-    );
-  if (services === true && nodes !== 3)
-    throw new InputError('options', '--services always uses 3 nodes: omit --nodes');
+function validateOptions({ propose, rounds, seed, log, commands }: ClusterCommandOptions): void {
   if (propose !== undefined && rounds !== undefined)
     throw new InputError('options', 'specify either --propose or --rounds, not both');
   if (log === true && (propose ?? rounds) !== undefined)
@@ -105,27 +47,9 @@ function validateOptions(options: ClusterCommandOptions): void {
     );
   if (log !== true && commands !== undefined) throw new InputError('options', '--commands requires --log');
   if (commands === 0) throw new InputError('options', '--commands must be at least 1');
-  if (seed !== undefined && !isFaultInjection(options))
-    throw new InputError(
-      'options',
-      '--seed requires --rounds, --log, --services, --lifecycle, --deployments or --soak: the other modes are not randomized',
-    );
+  if (seed !== undefined && rounds === undefined && log !== true)
+    throw new InputError('options', '--seed requires --rounds or --log: the other modes are not randomized');
   if (rounds === 0) throw new InputError('options', '--rounds must be at least 1');
-}
-
-function validateSoakOptions({
-  soak,
-  nodes,
-  lifecycle,
-  services,
-  log,
-  propose,
-  rounds,
-}: ClusterCommandOptions): void {
-  if (soak === undefined) return;
-  if ((lifecycle ?? services ?? log ?? propose ?? rounds) !== undefined || nodes !== 3)
-    throw new InputError('options', '--soak can only be combined with --data and --seed');
-  if (soak < 16) throw new InputError('options', '--soak must be at least 16 (MiB)');
 }
 
 export interface ClusterCommandOptions {
@@ -135,11 +59,6 @@ export interface ClusterCommandOptions {
   readonly rounds?: number;
   readonly log?: boolean;
   readonly commands?: number;
-  readonly services?: boolean;
-  readonly deployments?: boolean;
-  readonly lifecycle?: number;
-  readonly upgradeFrom?: string;
-  readonly soak?: number;
   readonly seed?: number;
   readonly decisionTimeout: number;
 }

@@ -12,7 +12,7 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** A child process that runs a node or a replicated log member. Its property names must match the released `Child` interface of the fault-injection tests (`@synod/trials`). */
+/** A child process that runs a node or a replicated log member. */
 export interface Child {
   readonly id: string;
   /** Undefined if the process could not be spawned. */

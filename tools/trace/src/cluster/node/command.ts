@@ -45,7 +45,7 @@ export interface DieAfter {
 }
 
 /** Parses the value of `--die-after`, such as `ledger:3` (crash after the third WAL sync). */
-export function parseDieAfter(text: string): DieAfter {
+function parseDieAfter(text: string): DieAfter {
   const [, point, times] = /^(ledger|trace|send):([1-9]\d{0,8})$/.exec(text) ?? [];
   if (point === undefined) throw new InvalidArgumentError('Expected ledger:N, trace:N or send:N.');
   return { moment: point as CrashPoint, times: Number(times) };

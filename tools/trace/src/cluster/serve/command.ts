@@ -49,7 +49,7 @@ export function addServe(serve: Command, run: CommandRunner): void {
 /** The format of the server log. */
 export type LogFormat = 'text' | 'json';
 
-export const logFormats: readonly LogFormat[] = ['text', 'json'];
+const logFormats: readonly LogFormat[] = ['text', 'json'];
 
 /** The etcd API flags, which override the configuration file. */
 export interface EtcdOptions {

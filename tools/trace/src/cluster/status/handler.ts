@@ -38,7 +38,7 @@ function connectionFlags({ endpoints, config, tlsCa, tlsCert, tlsKey }: StoreOpt
 const pollIntervalMs = 1000;
 
 /** Polls until interrupted. On a terminal it redraws the table; otherwise it prints one line per change. */
-export function watch(poll: () => Promise<ClusterHealth>, isJson: boolean, palette: Colours): Promise<0> {
+function watch(poll: () => Promise<ClusterHealth>, isJson: boolean, palette: Colours): Promise<0> {
   return untilInterrupted<0>(async (signal) => {
     const draw = !isJson && process.stdout.isTTY ? createRedrawer(process.stdout) : undefined;
     let before: ClusterHealth | undefined;

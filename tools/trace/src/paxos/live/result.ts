@@ -28,7 +28,7 @@ export function isAsExpected({ expected, verdict, tlc }: LiveRow): boolean {
   return expected && tlc.holds === verdict.holds && (!tlc.holds || tlc.states === verdict.states);
 }
 
-/** `synod live` decides the property Success. It explores the transcription, as `synod certificate` does. */
+/** `synod live` decides the property Success. It explores the transcription. */
 export const livePolicy: Policy = { ...graphOnlyPolicy, properties: 'check' };
 
 /** Decides a model's checks from its rows: the property Success, and that each conjunct of `LiveSpec` is needed. */

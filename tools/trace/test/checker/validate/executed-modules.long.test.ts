@@ -31,9 +31,7 @@ it('validates a trace without running the prover or the cluster, and skips the T
   const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
   const parser = expect.stringContaining('/parse/module.js');
   const first = executedModules(args, dir, 'first');
-  expect(
-    first.filter((url) => /\/(?:checker\/prover|packages\/cluster|tools\/selfcheck)\//.test(url)),
-  ).toEqual([]);
+  expect(first.filter((url) => /\/(?:checker\/prover|packages\/cluster)\//.test(url))).toEqual([]);
   expect(first).toContainEqual(parser);
   expect(executedModules(args, dir, 'second')).not.toContainEqual(parser);
 });

@@ -26,7 +26,7 @@ describe('options', () => {
     ],
     ['--model M --spec s.tla', '--spec cannot be used with --model: a bundled model has its own module'],
     ['--model M --cfg s.cfg', '--cfg requires --spec or --graph'],
-    ['--model M --log l', '--tlc-output and --variables require --graph'],
+    ['--model M --tlc-output l', '--tlc-output and --variables require --graph'],
     ['--model M --variables x,y', '--tlc-output and --variables require --graph'],
     [
       '--graph g --ballots 3',
