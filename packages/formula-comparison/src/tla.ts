@@ -1,17 +1,16 @@
 // Translates the syntax tree of a TLA+ module to terms. Definitions, LET and INSTANCE are substituted.
-import {
-  type Application,
-  type Bound,
-  type Definition,
-  type Expression,
-  type Instance,
-  type Modules,
-  type Span,
-  type Statement,
-  standardModules,
-  subexpressions,
-  type Unit,
+import type {
+  Application,
+  Bound,
+  Definition,
+  Expression,
+  Instance,
+  Modules,
+  Span,
+  Statement,
+  Unit,
 } from '@synod/compiler';
+import { standardModules, subexpressions } from '@synod/compiler/internal';
 import {
   type Binder,
   bind,

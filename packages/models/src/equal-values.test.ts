@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { instantiate, labelKey, type TransitionSystem } from '@synod/spec';
+import { instantiate, type TransitionSystem } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { fromJson, key, parseConfig, product, toJson } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { constantsOf } from './model.js';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type Constants, instantiate, type TransitionSystem, withInitialPredicate } from '@synod/spec';
 import { type Config, InputError, key, parseConfig } from '@synod/tla';
-import { readText } from '@synod/tla/node';
+import { readText } from '@synod/tla/node/internal';
 import { folderOf, type ModelEntry, type Project } from './project.js';
 import { isTranscribed, specificationsOf, type Transcription, transcriptionOf } from './transcriptions.js';
 

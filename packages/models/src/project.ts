@@ -1,7 +1,6 @@
 import { dirname, join, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
-import { readText } from '@synod/tla/node';
-import { bundledFile } from '@synod/tla/node/internal';
+import { bundledFile, readText } from '@synod/tla/node/internal';
 
 /** An entry of `specs/models.json`: a bounded model and the counts that TLC must report for it. */
 export interface ModelEntry {

@@ -1,7 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { readExecutionSync, reportTrace, type TraceReport } from '@synod/conformance';
 import { modelSpace, type ReportOptions, type Trace, validateTrace } from '@synod/conformance/internal';
-import { type Constants, instantiate, randomNumbers, type TransitionSystem } from '@synod/spec';
+import { type Constants, instantiate, type TransitionSystem } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { at, InputError, interval, set, type TlaFunction, type TlaValue, toJson } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { typeScriptTarget } from '../src/open/typescript-target.js';

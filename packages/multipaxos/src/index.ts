@@ -8,7 +8,6 @@ export { Log, LogByOne } from './Log/index.js';
 export { MultiPaxos } from './MultiPaxos/index.js';
 export { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 export { ReplicatedLog } from './ReplicatedLog/index.js';
-export { type CheckpointWindow, newCheckpointWindow } from './window/checkpoints.js';
 export {
   type BoundaryViolation,
   findBoundaryViolation,
@@ -16,7 +15,6 @@ export {
   type LogStart,
 } from './window/configuration-boundary.js';
 export type {
-  AcceptorCheckpoint,
   FalseGuard,
   LogConstants,
   LogEvent,

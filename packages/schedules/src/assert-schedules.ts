@@ -4,7 +4,8 @@ import { type Conclusion, type Unchecked, uncheckedLines } from '@synod/checklis
 import { printUnchecked } from '@synod/model-testing/drive/internal';
 import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { atomicStepsText, checklistOf, schedulesCheck } from './conclude.js';
 import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';

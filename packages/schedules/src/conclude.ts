@@ -1,5 +1,5 @@
 import { type Check, type Checklist, type Waiver, waivers } from '@synod/checklist/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { shorten } from '@synod/trace-validation/internal';
 import type { ScheduleOptions } from './options.js';
 import { locationText } from './run/location.js';

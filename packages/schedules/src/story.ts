@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { LoggedEvent } from './events.js';
 import type { Run, StoryEntry } from './run/run.js';
 import type { Failure } from './search/failure.js';

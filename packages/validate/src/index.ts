@@ -7,5 +7,5 @@
 export type { CheckKind, Unchecked } from '@synod/checklist/internal';
 export type { TraceReport } from '@synod/trace-validation/internal';
 export type { ValidateTracesOptions } from './options.js';
-export type { Shard, ShardReport, SkippedFile, ValidateTracesResult } from './result.js';
+export type { ShardReport, SkippedFile, ValidateTracesResult } from './result.js';
 export { validateTraces } from './validate-traces.js';

@@ -16,7 +16,7 @@ export { stepChecker } from './paxos/from-steps.js';
 export { paxosAcceptors, signatures } from './paxos/lines.js';
 export { loadObservedPaxos, observedPaxosLoader } from './paxos/slot-model.js';
 export { paxosView } from './paxos/view.js';
-export type { SkippedFile } from './result.js';
+export type { Shard, SkippedFile } from './result.js';
 export { type Execution, readOptionFile } from './run/executions.js';
 export { hasObservedTrace } from './run/observed-runs.js';
 export { type ConcludedTraces, concludeTraces } from './validate-traces.js';

@@ -1,5 +1,5 @@
 // @module-tag tlc
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
 import { namings, randomRun, reportsOf, round, step, verdictsOf } from './own-names.js';

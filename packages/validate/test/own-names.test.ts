@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { describe, expect, it } from 'vitest';
 import { namings, randomRun, reportsOf, round, step, verdictsOf } from './own-names.js';
 

@@ -26,7 +26,7 @@ const internalPackages = publishedPackages(root).flatMap(({ manifest }) =>
   '.' in manifest.exports ? [] : [manifest.name],
 );
 /** Their reports would mostly repeat that of `synod/conformance`. */
-const subsets = /^synod\/conformance\/(?:browser|judge|text)$/;
+const subsets = /^synod\/conformance\/(?:browser|text)$/;
 let cachedCompilerState;
 
 process.exitCode = process.argv.includes('--check') ? check() : write();

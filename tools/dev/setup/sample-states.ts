@@ -5,14 +5,8 @@ import { join } from 'node:path';
 import { checkModel } from '@synod/explorer';
 import { MultiPaxos, MultiPaxosLeader, ReplicatedLog } from '@synod/multipaxos';
 import { Paxos } from '@synod/paxos';
-import {
-  instantiate,
-  labelKey,
-  randomNumbers,
-  type Specification,
-  type Step,
-  type TransitionSystem,
-} from '@synod/spec';
+import { instantiate, type Specification, type Step, type TransitionSystem } from '@synod/spec';
+import { labelKey, randomNumbers } from '@synod/spec/internal';
 import { at, key, parseValue, type TlaFunction, type TlaSet, type TlaValue } from '@synod/tla';
 
 interface Vote {

@@ -5,20 +5,12 @@
  */
 
 import { readFileSync } from 'node:fs';
-import { escapeInvisible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import type { BundledFiles } from './bundled-files.js';
 import { sharingTexts } from './shared-texts.js';
 import type { PageContent } from './types.js';
 
-export type {
-  BallotMarks,
-  ModelSource,
-  PageContent,
-  StateText,
-  TraceStep,
-  ValidatedTrace,
-  Violation,
-} from './types.js';
+export type { BallotMarks, PageContent, StateText, TraceStep, ValidatedTrace } from './types.js';
 export { toValidatedTrace, withLoggedLine } from './worker/validate-trace.js';
 
 /**

@@ -9,5 +9,5 @@ export { markPath } from './mark.js';
 export { isMapping } from './opened-files.js';
 export { storyModels } from './story-models.js';
 export { splitSyntax } from './syntax.js';
-export type { ReportContent } from './types.js';
+export type { ModelSource, ReportContent } from './types.js';
 export { uniqueNames } from './unique-names.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { escapeInvisible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import { key } from '@synod/tla';
 import { validateTraces } from '@synod/validate';
 import * as fc from 'fast-check';

@@ -1,5 +1,6 @@
 // An intern table frees nothing. Trace validation reclaims values by moving the live states to a new engine.
-import { type Label, labelKey } from '@synod/spec';
+import type { Label } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import type { TlaValue } from '@synod/tla';
 import { itemAt } from './builtins/functions.js';
 import { getOrCompute } from './cache.js';

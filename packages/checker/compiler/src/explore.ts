@@ -1,6 +1,5 @@
 /**
- * Low-level API. The subset of `synod/compiler` that state exploration needs. It loads faster than the full API.
- * To model-check a file, use `synod/explorer`.
+ * Internal API: the part of the compiler that state exploration needs. It loads faster than the whole.
  *
  * @packageDocumentation
  */
@@ -8,9 +7,6 @@
 export type { Program } from './codegen/program.js';
 export { type CompiledModel, type CompileOptions, compileModel } from './compile.js';
 export type { Engine } from './engine.js';
-// Lets a user's declaration files name the types in results through `synod/compiler`. It loads no code.
-// oxlint-disable-next-line import/no-cycle -- Only the declarations form a cycle.
-export type {} from './index.js';
 export type { Lowered, Unchecked } from './ir/model.js';
 export type { ModelPrograms } from './load-program.js';
 export { rejectUnavailableStatistics } from './lower/tlc-get.js';

@@ -4,17 +4,16 @@
  * @packageDocumentation
  */
 
-export type { EmitOptions } from './codegen/program.js';
-export type { Atoms, Behaviour, Temporal } from './engine.js';
-export {
-  type BoundOperator,
-  type Emit,
-  type EngineOperator,
-  type EngineProperty,
-  type OperatorRequest,
-  type StatePredicate,
-  type StepPredicate,
-  withSearchEngine,
+export type {
+  Atoms,
+  Behaviour,
+  BoundOperator,
+  Emit,
+  EngineOperator,
+  EngineProperty,
+  StatePredicate,
+  StepPredicate,
+  Temporal,
 } from './engine.js';
 export {
   type Assumption,
@@ -34,25 +33,56 @@ export type {
   ValueExplanation,
 } from './explain/explainers.js';
 // oxlint-disable-next-line import/no-cycle -- Only the declarations form a cycle.
-export * from './explore.js';
+export {
+  type CheckViolation,
+  type CompiledModel,
+  type CompileOptions,
+  compileModel,
+  type Ending,
+  type Engine,
+  type EngineExploration,
+  type EngineExploreOptions,
+  type ExplorationProgress,
+  type ExploredGraph,
+  exploreEngine,
+  type GoalReached,
+  type Lowered,
+  loadModules,
+  type MemoryLimit,
+  type ModelPrograms,
+  type Module,
+  type Modules,
+  type PathState,
+  type Program,
+  type ReadModule,
+  type Simulation,
+  type SimulationOptions,
+  simulateEngine,
+  type ThreadOptions,
+  type Unchecked,
+} from './explore.js';
 export type { Reads, StaticAnalysis } from './ir/analysis.js';
 export type { Formula, Local } from './ir/formula.js';
 export type { LoweredOperator, Named, Property } from './ir/model.js';
 export type { Plan, PlanLabel, SharedPlan } from './ir/plan.js';
 export type { Name } from './ir/traverse.js';
-export { loadEngine } from './load-program.js';
 export type { Environment, Lowering } from './lower/environment.js';
-export { lower } from './lower/model.js';
 export type { BitLayout } from './memo/bit-fields.js';
 export type { SharedEncoding } from './memo/shared-values.js';
 export { parseModule } from './parse/module.js';
 export type {
+  Application,
   Arm,
+  Bound,
   Constants,
+  Definition,
+  Expression,
   Field,
   Instance,
   Opaque,
+  Parameter,
   Sequent,
+  Span,
   Statement,
   TranslationStatus,
   Unit,
@@ -60,26 +90,11 @@ export type {
   Variables,
 } from './parse/syntax.js';
 export {
-  type Application,
-  type Bound,
-  type Bullet,
-  bulletsOf,
-  type Definition,
-  type Expression,
-  linesOf,
-  type Parameter,
-  placeOf,
-  type SourceLine,
-  type Span,
-  subexpressions,
-} from './parse/syntax.js';
-export {
-  type KnownValue,
-  type QueryDiagnostics,
-  type SuccessorQuery,
-  withSuccessorQuery,
-} from './plan/query/operators.js';
-export * from './print/step-formulas.js';
+  type Occurrence,
+  type SpecificationNames,
+  type StepFormulas,
+  stepFormulas,
+} from './print/step-formulas.js';
 export type { Overrides } from './resolve/override.js';
 export type { Context, DefinitionEntity, Entity, InstanceContext, Scope } from './resolve/scope.js';
-export { type StandardOperator, standardModules } from './resolve/standard-modules.js';
+export type { StandardOperator } from './resolve/standard-modules.js';

@@ -12,6 +12,7 @@ export { compileLowered, newEngine } from './compile.js';
 export { findConditions } from './conditions/find.js';
 export { createJudge, type Judgement } from './conditions/judge.js';
 export { defineExpression } from './define-expression.js';
+export { type OperatorRequest, withSearchEngine } from './engine.js';
 export { type EngineHeap, internedValues } from './engine-heap.js';
 export { heapOf } from './engine-internals.js';
 export {
@@ -55,7 +56,13 @@ export { lower } from './lower/model.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
-export { placeOf, syntaxWarnings } from './parse/syntax.js';
+export { linesOf, placeOf, subexpressions, syntaxWarnings } from './parse/syntax.js';
+export {
+  type KnownValue,
+  type QueryDiagnostics,
+  type SuccessorQuery,
+  withSuccessorQuery,
+} from './plan/query/operators.js';
 export { maxTuples, type ParameterRange } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export type { Failure } from './refinement/failure.js';
@@ -64,6 +71,7 @@ export { type Guard, withoutGuards } from './refinement/guards.js';
 export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';
 export type { StepValues } from './refinement/step-values.js';
 export { link } from './resolve/link.js';
+export { standardModules } from './resolve/standard-modules.js';
 export type { SharedSearchOptions } from './search/beside-walks.js';
 export { runTimeSliced } from './search/deadline.js';
 export { checkAssumptions } from './search/failure.js';

@@ -1,4 +1,4 @@
-import { labelKey } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { EvaluationError, type TlaValue } from '@synod/tla';
 import { lazily } from './cache.js';
 import type { Program, ProgramData } from './codegen/program.js';

@@ -1,6 +1,7 @@
 // A result must not depend on what else the process has evaluated.
 import { describe, expect, it } from 'vitest';
-import { type Engine, exploreEngine, simulateEngine, withTimeLimit } from '../src/index.js';
+import { withTimeLimit } from '../src/explore.js';
+import { type Engine, exploreEngine, simulateEngine } from '../src/index.js';
 import { queryOperations, queryOperatorName, withSuccessorQuery } from '../src/plan/query/operators.js';
 import { evaluationContext, withContext } from '../src/values/context.js';
 import { enterTable, InternTable, internTable } from '../src/values/intern-table.js';

@@ -1,7 +1,8 @@
 import { key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { type Random, random } from '../../tla/fuzz/random.js';
-import { compileModel, exploreEngine, loadModules, withSearchEngine } from '../src/index.js';
+import { withSearchEngine } from '../src/engine.js';
+import { compileModel, exploreEngine, loadModules } from '../src/index.js';
 import { searchOutcome } from './differential/behaviour.js';
 
 // Successors are memoized by read set. If a read set is too small, the search misses states or finds spurious ones.

@@ -13,3 +13,4 @@ export * from '@synod/trace-validation/internal';
 export * from '@synod/trace-validation/node/internal';
 export * from '@synod/trace-validation/schemas/internal';
 export * from './public.js';
+export type { TraceLine } from './vitest/trace-matchers.js';

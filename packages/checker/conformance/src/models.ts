@@ -5,16 +5,12 @@ export type {
   AnyVocabulary,
   EncodedState,
   Model,
-  ModelOfOptions,
   Observed,
   ObservedState,
-  ResultCache,
   Vocabulary,
 } from '@synod/state-space/internal';
 export {
   type FileReference,
-  type OpenModelOptions,
   openSpecification,
   type SpecificationSource,
-  type SpecModelOptions,
 } from '@synod/state-space/node/internal';

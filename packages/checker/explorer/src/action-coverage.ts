@@ -1,4 +1,4 @@
-import type { Engine, EngineExploration } from '@synod/compiler/explore';
+import type { Engine, EngineExploration } from '@synod/compiler/explore/internal';
 import type { ActionCoverage } from './result.js';
 
 /** The steps of each action, in the order of the specification. An action's count includes those of the actions inside it. */

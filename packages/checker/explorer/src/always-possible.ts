@@ -1,4 +1,9 @@
-import { type CompiledModel, compileModel, type Ending, withTimeLimit } from '@synod/compiler/explore';
+import {
+  type CompiledModel,
+  compileModel,
+  type Ending,
+  withTimeLimit,
+} from '@synod/compiler/explore/internal';
 import { findDeadEnd } from '@synod/liveness';
 import type { Label } from '@synod/spec';
 import { namedValues, operatorColumn, stepGraphOf } from '@synod/state-space/internal';

@@ -1,4 +1,4 @@
-import { withTimeLimit } from '@synod/compiler/explore';
+import { withTimeLimit } from '@synod/compiler/explore/internal';
 
 /** The minimum time allowed for an explanation, even if the deadline has passed. */
 const graceMs = 1000;

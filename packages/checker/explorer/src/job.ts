@@ -4,7 +4,7 @@ import {
   type Modules,
   rejectUnavailableStatistics,
   withTimeLimit,
-} from '@synod/compiler/explore';
+} from '@synod/compiler/explore/internal';
 import {
   claimedInvariants,
   compileLowered,

@@ -1,5 +1,5 @@
-import type { MemoryLimit } from '@synod/compiler/explore';
-import { thousands } from '@synod/tla';
+import type { MemoryLimit } from '@synod/compiler/explore/internal';
+import { thousands } from '@synod/tla/internal';
 
 const names: Readonly<Record<MemoryLimit['kind'], string>> = {
   states: "the states' share of the machine's memory",

@@ -1,6 +1,6 @@
 import type { Check, Waiver } from '@synod/checklist/internal';
 import type { Conjunct, PathState } from '@synod/compiler';
-import type { Ending } from '@synod/compiler/explore';
+import type { Ending } from '@synod/compiler/explore/internal';
 import { type Judgements, judgeConditions } from './conditions.js';
 import type { Job } from './job.js';
 import type { LivenessResult, LivenessViolation } from './liveness/check.js';

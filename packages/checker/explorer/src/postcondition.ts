@@ -1,5 +1,5 @@
 import { type Conjunct, type Evaluator, evaluator, type FinishedRun } from '@synod/compiler';
-import { type Ending, withTimeLimit } from '@synod/compiler/explore';
+import { type Ending, withTimeLimit } from '@synod/compiler/explore/internal';
 import { EvaluationError, formatError, InputError, type TlaValue } from '@synod/tla';
 import { type Behaviour, counterexampleValue } from './counterexample-value.js';
 import type { Job } from './job.js';

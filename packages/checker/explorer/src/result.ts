@@ -1,4 +1,4 @@
-import type { MemoryLimit } from '@synod/compiler/explore';
+import type { MemoryLimit } from '@synod/compiler/explore/internal';
 import type { EvaluationError, Place } from '@synod/tla';
 import type { Trace } from './trace.js';
 

@@ -6,7 +6,7 @@ import {
   type EngineExploreOptions,
   exploreEngine,
   type SimulationOptions,
-} from '@synod/compiler/explore';
+} from '@synod/compiler/explore/internal';
 import {
   evaluatedFormulas,
   findImpurity,

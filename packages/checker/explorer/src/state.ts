@@ -1,4 +1,4 @@
-import type { CompiledModel, PathState } from '@synod/compiler/explore';
+import type { CompiledModel, PathState } from '@synod/compiler/explore/internal';
 import type { TlaValue } from '@synod/tla';
 import type { State } from './trace.js';
 

@@ -7,7 +7,8 @@ import {
   uncheckedLines,
   type Waiver,
 } from '@synod/checklist/internal';
-import { formatError, thousands } from '@synod/tla';
+import { formatError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { actionCoverage } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';

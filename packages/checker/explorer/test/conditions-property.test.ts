@@ -1,7 +1,7 @@
 // On generated models, the option `conditions` must agree with editing the text and searching again.
 import { compileModel, loadModules } from '@synod/compiler';
 import { traverseStateSpace } from '@synod/compiler/internal';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { EvaluationError, key, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { checkModel } from '../src/index.js';

@@ -1,6 +1,6 @@
 // Every run ends at its number of walks or with a verdict of the search, long before its duration.
 import { type CheckModelOptions, type CheckResult, checkModel } from '@synod/explorer';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { expect, it } from 'vitest';
 import { writeModel } from './write-model.js';
 

@@ -12,15 +12,9 @@ export {
   type Unknown,
   type Verdict,
 } from './check.js';
-export { HistoryError, type HistoryEvent, type Operation, operationsOf } from './history.js';
+export { HistoryError, type HistoryEvent, type Operation } from './history.js';
 export type { Model, Projection, ResultUse, Revision } from './model.js';
-export {
-  type ModelName,
-  type ModelOptions,
-  modelFor,
-  modelNamed,
-  modelNames,
-} from './models/catalogue.js';
+export { type ModelOptions, modelFor } from './models/catalogue.js';
 export { queue, unorderedQueue, valueSet } from './models/collections.js';
 export { lock, mutex } from './models/lock.js';
 export { register } from './models/register.js';

@@ -4,4 +4,6 @@
  * @packageDocumentation
  */
 
+export { operationsOf } from './history.js';
+export { modelNamed, modelNames } from './models/catalogue.js';
 export { observeModel } from './observe-model.js';

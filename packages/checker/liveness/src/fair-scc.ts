@@ -1,4 +1,4 @@
-import { createSccFinder } from '@synod/spec';
+import { createSccFinder } from '@synod/spec/internal';
 import type { GraphStructure, Predicate } from './predicates.js';
 import { retain } from './retain.js';
 

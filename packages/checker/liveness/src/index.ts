@@ -16,12 +16,7 @@ export {
   type Premise,
   paxosClaim,
 } from './claims.js';
-export {
-  findDeadEnd,
-  type PossibilityProblem,
-  type PossibilityVerdict,
-  statesReachingGoal,
-} from './dead-ends.js';
+export { findDeadEnd, type PossibilityProblem, type PossibilityVerdict } from './dead-ends.js';
 export { evaluateOnLasso } from './evaluate-on-lasso.js';
 export { type Fairness, type LabelPredicate, never, strongFairness, weakFairness } from './fairness.js';
 export { findLasso, type LivenessVerdict } from './find-lasso.js';
@@ -30,4 +25,4 @@ export { type Lasso, type UnrolledLasso, unroll } from './lasso.js';
 export type { GraphStructure } from './predicates.js';
 export type { Goal, LivenessProblem } from './problem.js';
 export type { GraphAtoms, Temporal } from './temporal-formula.js';
-export { maxDecisions, type Valence, type ValenceProblem, valenceOf } from './valence.js';
+export { type Valence, type ValenceProblem, valenceOf } from './valence.js';

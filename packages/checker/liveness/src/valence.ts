@@ -1,4 +1,5 @@
-import { createSccFinder, type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
+import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
+import { createSccFinder } from '@synod/spec/internal';
 import { statesReachingGoal } from './dead-ends.js';
 import { SearchTree, shortestPath } from './search-tree.js';
 

@@ -1,6 +1,6 @@
 // A safeguard against bugs in the prover: each claim is also evaluated on the first states of the cfg file's model.
 import type { CompiledModel } from '@synod/compiler';
-import { type Module, withTimeLimit } from '@synod/compiler/explore';
+import { type Module, withTimeLimit } from '@synod/compiler/explore/internal';
 import type { Theory } from '@synod/compiler/internal';
 import { type Config, modelValue, parseConfig, SynodError, type TlaValue } from '@synod/tla';
 import { type Diagnosis, describeFailure, type Source } from './diagnose.js';

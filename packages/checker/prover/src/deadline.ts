@@ -1,4 +1,4 @@
-import { withTimeLimit } from '@synod/compiler/explore';
+import { withTimeLimit } from '@synod/compiler/explore/internal';
 import type { ProveOptions } from './options.js';
 
 /** Ends a run when its time is up, or when the caller aborts it. */

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { readInput } from '@synod/compiler/node/internal';
-import { describeFileError, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 import type { Hints } from './proof/discharge.js';
 
 const hintsFile = (file: string): string => file.replace(/\.tla$/i, '.proof.json');

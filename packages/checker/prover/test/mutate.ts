@@ -1,4 +1,5 @@
-import { type Expression, parseModule, type Span, subexpressions } from '@synod/compiler';
+import { type Expression, parseModule, type Span } from '@synod/compiler';
+import { subexpressions } from '@synod/compiler/internal';
 
 export interface Mutant {
   /** The location and the replacement. */

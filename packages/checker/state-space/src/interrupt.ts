@@ -1,4 +1,4 @@
-import { withTimeLimit } from '@synod/compiler/explore';
+import { withTimeLimit } from '@synod/compiler/explore/internal';
 import { type Deadline, DeadlineError, limitError } from './deadline.js';
 
 /**

@@ -1,5 +1,5 @@
-import { type Chunks, decodeText } from '@synod/tla';
-import { concatBytes, encodeText } from '@synod/tla/internal';
+import { type Chunks } from '@synod/tla';
+import { concatBytes, decodeText, encodeText } from '@synod/tla/internal';
 
 /** The length of the file prefix that format detection examines. */
 export const lookaheadLength = 65_536;

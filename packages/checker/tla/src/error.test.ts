@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { describeFileError } from './error.js';
-import { isOutOfMemory } from './index.js';
+import { describeFileError, isOutOfMemory } from './error.js';
 
 /** Returns the error that `act` throws. */
 function thrownBy(act: () => unknown): unknown {

@@ -4,9 +4,12 @@
  * @packageDocumentation
  */
 
+export { untilInterrupted } from '@synod/signals/internal';
 export { checkWithTlc } from './check-model.js';
-export { extendedModules } from './model-sources.js';
-export { javaHeapBytes } from './run.js';
+export { cacheDirectory } from './environment.js';
+export type { ExportedInstance } from './export/plan.js';
+export { extendedModules, referencedModules, sourcesOf } from './model-sources.js';
+export { exitMeaning, isViolation, javaHeapBytes, runTlc } from './run.js';
 export { tlcRunner } from './runner.js';
 export { withScratch, writeFiles } from './scratch.js';
 export { type Address, formatAddress, parseAddress } from './search/address.js';

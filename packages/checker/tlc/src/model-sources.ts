@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { decodeText, InputError } from '@synod/tla';
-import { validText } from '@synod/tla/internal';
-import { specFile } from '@synod/tla/node';
-import { bundledFile } from '@synod/tla/node/internal';
+import { InputError } from '@synod/tla';
+import { decodeText, validText } from '@synod/tla/internal';
+import { bundledFile, specFile } from '@synod/tla/node/internal';
 import { normalizeWhitespace, withoutComments } from './spec-text.js';
 
 /** A snapshot of one of a model's source files. */

@@ -1,4 +1,4 @@
-import { endOfComment } from '@synod/tla';
+import { endOfComment } from '@synod/tla/internal';
 
 /**
  * Replaces the comments of a `.tla` or `.cfg` text, and optionally its strings, with spaces. Offsets and line numbers

@@ -9,14 +9,33 @@ export { type Logs, passHeader, passOf } from './causal/passes.js';
 export { ProcessLogs } from './causal/process-logs.js';
 export { findUnheard } from './causal/unheard.js';
 export { combinePasses } from './causal/validator.js';
-export * from './core-internal.js';
-export { observationJson, parametersJson, payloadJson } from './events.js';
+export {
+  eventCount,
+  gapReason,
+  gapText,
+  isMidRun,
+  observationJson,
+  observesOperators,
+  parametersJson,
+  payloadJson,
+} from './events.js';
+export { eventReport, explainTrace } from './explain/explain.js';
+export { boundHint, corruptLineReason, outOfBoundsReason } from './explain/inconclusive.js';
+export { shrinkTrace } from './explain/shrink.js';
+export { suggestHidden } from './explain/suggest.js';
 export { explainViolation } from './explain/violation.js';
 export { LineOrderChecker, lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
-export { type EventOrder, orderEvents, orderWarnings, partitionPoint, refuseCausal } from './order.js';
+export {
+  type EventOrder,
+  nextEvents,
+  orderEvents,
+  orderWarnings,
+  partitionPoint,
+  refuseCausal,
+} from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
@@ -30,12 +49,12 @@ export {
   rawPattern,
   readPattern,
 } from './pattern/read.js';
-export { UnrecognizedFormatError } from './read/any-format.js';
+export { detectTraceFormat, readExecution, UnrecognizedFormatError } from './read/any-format.js';
 export { inBatches } from './read/batches.js';
 export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
 export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
-export { assertJoinable, joinLogs, joinParts, mixedOrderWarning } from './read/join.js';
+export { assertJoinable, joinLogs, joinParts, joinTraces, mixedOrderWarning } from './read/join.js';
 export { tryParse } from './read/json-values.js';
 export { TraceLineReader } from './read/line-reader.js';
 export { mergeLogs, type OpenLog } from './read/merge.js';
@@ -64,6 +83,7 @@ export {
 export { divergenceOf } from './report/divergence.js';
 export { doubtsOf } from './report/doubts.js';
 export { droppedChecks } from './report/dropped-values.js';
+export type { PaxosStep, PaxosView } from './report/paxos-view.js';
 export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './report/record-counts.js';
 export type {
   BehaviourStep,
@@ -108,6 +128,14 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './run/report-run.js';
+export {
+  followTrace,
+  type IncrementalValidator,
+  type RunValidation,
+  type SearchContext,
+  type Validation,
+  validateTrace,
+} from './run/validate.js';
 export {
   checkSafety,
   heldInvariants,

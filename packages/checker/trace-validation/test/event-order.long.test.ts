@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { describe, expect, it } from 'vitest';
 import { readMappedLog, streamMappedLog } from '../src/mapping/read-log.js';
 import { orderEvents } from '../src/order.js';

@@ -1,15 +1,14 @@
-import { defaultReplicaLimits, type ReplicaLimits, type TimingOptions } from '@synod/replica';
+import { defaultReplicaLimits, type ReplicaLimits, type TimingOptions } from '@synod/replica/internal';
 import { type Cluster, clusterOf, validateCluster } from '@synod/roles';
 import {
   type Address,
   type ByteRequestHandler,
   type NodeLog,
-  parseAddress,
   RuntimeError,
   type TlsFiles,
   type Transport,
 } from '@synod/runtime';
-import { namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
+import { namesOf, parseAddress, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
 import { defaultMaxCommandBytes } from './errors.js';
 import type { MemoryLogDisk } from './memory-store.js';
 import type { Chunks } from './snapshots/chunks.js';

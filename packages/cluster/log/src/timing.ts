@@ -1,4 +1,4 @@
-import { resolveTiming } from '@synod/replica';
+import { resolveTiming } from '@synod/replica/internal';
 import type { LogOptions } from './options.js';
 
 /** The timing options of a member, with their defaults. */

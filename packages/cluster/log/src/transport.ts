@@ -1,6 +1,5 @@
 import {
   type ByteChannel,
-  type Limits,
   type MemoryNetwork,
   type MemoryNetworkOptions,
   type NodeLog,
@@ -9,6 +8,7 @@ import {
   type Transport,
   tcpTransport,
 } from '@synod/runtime';
+import type { Limits } from '@synod/runtime/internal';
 import type { LogOptions, Members } from './options.js';
 
 /** The maximum message size between members, and the maximum send queue per peer, in bytes. */

@@ -1,16 +1,10 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  connectLog,
-  forceNewCluster,
-  type LogOptions,
-  type MemberChange,
-  openLog,
-  type ReplicatedLog,
-} from '@synod/log';
+import { connectLog, type LogOptions, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
 import { freePorts, settled, slowElections } from '@synod/testing';
 import { expect, onTestFinished, test } from 'vitest';
+import { forceNewCluster } from '../src/storage/bootstrap.js';
 
 /** Members connected over TCP. The state of each is a string, to which commands are appended. */
 interface TestCluster {

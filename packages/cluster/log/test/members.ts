@@ -1,13 +1,7 @@
-import {
-  type LogEntry,
-  type LogOptions,
-  memoryLogDisk,
-  memoryNetwork,
-  openLog,
-  type ReplicatedLog,
-} from '@synod/log';
+import { type LogEntry, type LogOptions, memoryNetwork, openLog, type ReplicatedLog } from '@synod/log';
 import { settled, slowElections } from '@synod/testing';
 import { onTestFinished } from 'vitest';
+import { memoryLogDisk } from '../src/memory-store.js';
 
 /** A member whose application keeps all commands in a list. */
 export interface TestMember {

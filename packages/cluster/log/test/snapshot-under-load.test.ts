@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
+import { memoryNetwork, openLog } from '@synod/log';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { memoryLogDisk } from '../src/memory-store.js';
 
 const commandBytes = 1000;
 const logAllowanceBytes = 10_000;

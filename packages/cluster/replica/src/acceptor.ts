@@ -1,4 +1,4 @@
-import { exceedsMaxJump } from '@synod/roles';
+import { exceedsMaxJump } from '@synod/roles/internal';
 import { maxUnexecutedBytes } from './backpressure.js';
 import { advanceChosen } from './catch-up.js';
 import { becomeFollower, follow, setLeader } from './follower.js';

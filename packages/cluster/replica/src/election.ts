@@ -1,4 +1,4 @@
-import { exceedsMaxJump, maxBallotJump, nextBallot, quorumAmong } from '@synod/roles';
+import { exceedsMaxJump, maxBallotJump, nextBallot, quorumAmong } from '@synod/roles/internal';
 import { promiseMessage } from './acceptor.js';
 import { isDiskStalled } from './backpressure.js';
 import { fetchChosen } from './catch-up.js';

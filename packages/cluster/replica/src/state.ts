@@ -1,4 +1,5 @@
-import { type Cluster, type QuorumSystem, quorumSystem } from '@synod/roles';
+import type { Cluster } from '@synod/roles';
+import { type QuorumSystem, quorumSystem } from '@synod/roles/internal';
 import { type Batch, bytesOf, type LogMessage, type NodeId, type Vote } from './message.js';
 import { defaultReplicaLimits, type ReplicaLimits, type ReplicaOptions } from './options.js';
 import type { LogEffect, LogRecord } from './step.js';

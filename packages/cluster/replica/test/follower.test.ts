@@ -1,5 +1,6 @@
 import { createTraceSummary, requiresLogVoter, untracedActions, updateTraceSummary } from '@synod/replica';
-import { clusterOf, maxBallotJump } from '@synod/roles';
+import { clusterOf } from '@synod/roles';
+import { maxBallotJump } from '@synod/roles/internal';
 import { describe, expect, it } from 'vitest';
 import { batch, createMember, elect, propose } from './member.js';
 

@@ -1,6 +1,7 @@
 import { newWindow } from '@synod/multipaxos';
 import type { LogInput, Outcome } from '@synod/replica';
-import { clusterOf, quorumSystem } from '@synod/roles';
+import { clusterOf } from '@synod/roles';
+import { quorumSystem } from '@synod/roles/internal';
 import { Host, type Snapshot } from './host.js';
 
 /** A seeded generator of random numbers in [0, 1). */

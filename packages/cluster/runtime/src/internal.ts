@@ -6,19 +6,28 @@
 
 export { namesOf } from '@synod/options';
 export { type OptionKinds, optionProblem } from '@synod/options/internal';
+export { type ChannelOptions, type ClientChannel, connectChannel } from './client/connect.js';
 export * from './config/check-options.js';
-export { tlsSchema } from './config/configuration.js';
+export { parseConfiguration, tlsSchema } from './config/configuration.js';
+export { shortDigest } from './config/digest.js';
 export { parseJson, readJsonText, rejectConfiguration } from './config/json-file.js';
 export { createHandshake, type Handshake, type HandshakeOptions } from './node/handshake.js';
+export { formatLogLine, textLog } from './node/logger.js';
+export { systemTimers } from './node/options.js';
 export { createShutdown, type Shutdown, type ShutdownOptions } from './node/shutdown.js';
+export type { LogDisk } from './storage/disk.js';
 export { withDiskErrors } from './storage/disk.js';
 export { type AtomicFilePaths, replaceFile, writeDurably } from './storage/durable-write.js';
 export { type DiskSpace, diskSpaceOf } from './storage/free-space.js';
+export { makeFolder, nodeDisk } from './storage/node-disk.js';
+export { inspectLedger, ledgerFile } from './storage/open-ledger.js';
 export { createSerialQueue, type SerialQueue } from './storage/serial-queue.js';
 export { type SyncMethod, syncMethodOf } from './storage/sync-evidence.js';
 export { encodeAll, totalLength, WriteQueue } from './storage/write-queue.js';
+export { formatAddress, parseAddress } from './transport/address.js';
 export { type ObservedChannel, onDisconnect } from './transport/byte-channel.js';
 export { connectionLimiter, type GuardedPort } from './transport/connection-limiter.js';
+export type { Limits } from './transport/limits.js';
 export { createRateLimitedLog } from './transport/logging.js';
 export {
   clientCertificateProblem,

@@ -1,14 +1,7 @@
 import { clusterOf } from '@synod/roles';
-import {
-  connect,
-  connectChannel,
-  memoryDisk,
-  memoryNetwork,
-  openLedger,
-  startNode,
-  tcpTransport,
-} from '@synod/runtime';
+import { connect, memoryDisk, memoryNetwork, openLedger, startNode, tcpTransport } from '@synod/runtime';
 import { expect, test } from 'vitest';
+import { connectChannel } from '../src/client/connect.js';
 import { fakeDisk, fakeTransport, ledgerOn, threeNodes } from './node/doubles.js';
 
 const localAddress = { host: '127.0.0.1', port: 1 };

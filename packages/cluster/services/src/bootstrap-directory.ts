@@ -1,10 +1,15 @@
 import { existsSync } from 'node:fs';
 import { readdir, rm, rmdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { type BootstrapOptions, bootstrapLog, type Configuration, logDirectoryOf } from '@synod/log';
-import { restoringDirectoryName } from '@synod/log/internal';
-import { nodeDisk, RuntimeError } from '@synod/runtime';
-import { withDiskErrors } from '@synod/runtime/internal';
+import type { Configuration } from '@synod/log';
+import {
+  type BootstrapOptions,
+  bootstrapLog,
+  logDirectoryOf,
+  restoringDirectoryName,
+} from '@synod/log/internal';
+import { RuntimeError } from '@synod/runtime';
+import { nodeDisk, withDiskErrors } from '@synod/runtime/internal';
 import type { SessionStateMachine } from './state/machine.js';
 
 export interface InitialState {

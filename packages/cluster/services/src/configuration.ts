@@ -1,7 +1,9 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { formatAddress, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { RuntimeError, type TlsFiles } from '@synod/runtime';
 import {
+  formatAddress,
+  parseAddress,
   parseJson,
   readJsonText,
   rejectConfiguration,

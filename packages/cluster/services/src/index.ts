@@ -5,13 +5,13 @@
  * @packageDocumentation
  */
 
+export { RuntimeError } from '@synod/runtime';
 export { type BackupOptions, type BackupResult, backUp } from './client/backup.js';
 export type { Send } from './client/command-queue.js';
 export { connectService, type ServiceClient } from './client/connect.js';
 export type { ServiceClientOptions } from './client/options.js';
-export { type ClientSession, openSession, type SessionOptions } from './client/session.js';
-export * from './configuration.js';
-export type { CopySummary } from './etcd/import/copy-store.js';
+export type { ClientSession } from './client/session.js';
+export type { ServerConfiguration } from './configuration.js';
 export type { EtcdImportProgress } from './etcd/import/progress.js';
 export { type EtcdImport, type EtcdImportOptions, importEtcd } from './import-etcd.js';
 export {
@@ -20,31 +20,20 @@ export {
   ServiceError,
   type ServiceErrorCode,
 } from './protocol/errors.js';
-export type {
-  AlarmType,
-  DiskSpace,
-  Divergence,
-  HealthWarning,
-  MemberHealth,
-  ServiceStatus,
-} from './protocol/status.js';
+export type { AlarmType, DiskSpace, Divergence, HealthWarning, ServiceStatus } from './protocol/status.js';
 export { replicate, type ServiceMember, type StateMachineMember } from './replicate.js';
 export { type RestoreOptions, type RestoreResult, restoreBackup } from './restore-backup.js';
-export * from './serve-store.js';
-export type { ElectionSettings } from './server/election-timing.js';
-export type { Gauges } from './server/metrics.js';
+export { type ServedStore, serveStore } from './serve-store.js';
 export type { ReplicateOptions, ServiceEvents } from './server/options.js';
 export type { CommandContext, DetachedSessions, QueryContext, StateMachine } from './state/application.js';
 export type { LockOptions } from './store/client/acquire-lock.js';
 export type { Data, Keys } from './store/client/arguments.js';
 export { connectStore, type StoreClient } from './store/client/connect.js';
-export type { DetachedLeaseClient } from './store/client/detached-leases.js';
 export type { Election } from './store/client/election.js';
 export type { Lock } from './store/client/held-lock.js';
 export type {
   DeleteResponse,
   KeyCondition,
-  KeyValueClient,
   Lease,
   NestedOperation,
   NestedTransaction,
@@ -88,5 +77,4 @@ export type {
   StoreSize,
   WatchReply,
 } from './store/commands.js';
-export { prefixEnd } from './store/keys.js';
 export { store } from './store/state-machine.js';

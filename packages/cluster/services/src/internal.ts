@@ -5,4 +5,13 @@
  */
 
 export { confirmMemberState } from './client/confirm-state.js';
+export { openSession, type SessionOptions } from './client/session.js';
+export {
+  clientConfiguration,
+  type MemberConfiguration,
+  memberConfiguration,
+  readServerConfiguration,
+} from './configuration.js';
 export { unavailableReason } from './protocol/status.js';
+export type { StoreMember } from './serve-store.js';
+export type { ElectionSettings } from './server/election-timing.js';

@@ -1,4 +1,5 @@
-import { type Backup, openBackup, recoveryIndexGap } from '@synod/log';
+import type { Backup } from '@synod/log';
+import { openBackup, recoveryIndexGap } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import { formatValue, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { bootstrapAtomically, type InitialState } from './bootstrap-directory.js';

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { memoryLogDisk, memoryNetwork } from '@synod/log';
+import { memoryNetwork } from '@synod/log';
+import { memoryLogDisk } from '@synod/log/internal';
 import { backUp, connectStore, replicate, restoreBackup, store } from '@synod/services';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { listApplication } from './applications.js';

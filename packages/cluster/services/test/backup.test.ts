@@ -1,7 +1,8 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Backup, createBackup, openBackup } from '@synod/log';
+import type { Backup } from '@synod/log';
+import { createBackup, openBackup } from '@synod/log/internal';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { backUp, backUpFromAny } from '../src/client/backup.js';
 import type { Dial } from '../src/client/member-connection.js';

@@ -1,4 +1,4 @@
-import type { ClientChannel } from '@synod/runtime';
+import type { ClientChannel } from '@synod/runtime/internal';
 import type { Dial } from '../src/client/member-connection.js';
 import { encodeData } from '../src/protocol/data.js';
 import { decodeServiceRequest, encodeServiceResponse } from '../src/protocol/messages.js';

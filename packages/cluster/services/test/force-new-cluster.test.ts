@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { forceNewCluster, memoryNetwork } from '@synod/log';
+import { memoryNetwork } from '@synod/log';
+import { forceNewCluster } from '@synod/log/internal';
 import {
   type CommandContext,
   replicate,

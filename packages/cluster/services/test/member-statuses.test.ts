@@ -1,5 +1,5 @@
 import type { LogStatus } from '@synod/log';
-import type { ClientChannel } from '@synod/runtime';
+import type { ClientChannel } from '@synod/runtime/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Dial } from '../src/client/member-connection.js';
 import { encodeData } from '../src/protocol/data.js';

@@ -1,4 +1,4 @@
-import type { ClientChannel } from '@synod/runtime';
+import type { ClientChannel } from '@synod/runtime/internal';
 import { vi } from 'vitest';
 import { connectToCluster } from '../src/client/cluster-connection.js';
 import { createServiceClient, type ServiceClient } from '../src/client/connect.js';

@@ -1,4 +1,4 @@
-import type { ClientChannel } from '@synod/runtime';
+import type { ClientChannel } from '@synod/runtime/internal';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createMemberConnection, type Dial } from '../src/client/member-connection.js';
 import { createQuorumReader, type QuorumReader } from '../src/client/quorum-read.js';

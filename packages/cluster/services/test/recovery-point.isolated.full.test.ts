@@ -2,7 +2,7 @@ import { existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
-import { forceNewCluster, inspectLogs } from '@synod/log';
+import { forceNewCluster, inspectLogs } from '@synod/log/internal';
 import { type ReplicateOptions, replicate } from '@synod/services';
 import { freeAddress, temporaryDir } from '@synod/testing';
 import { describe, expect, test } from 'vitest';

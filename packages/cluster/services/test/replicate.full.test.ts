@@ -1,4 +1,5 @@
-import { type MemoryLogDisk, memoryLogDisk, memoryNetwork } from '@synod/log';
+import { memoryNetwork } from '@synod/log';
+import { type MemoryLogDisk, memoryLogDisk } from '@synod/log/internal';
 import { type ReplicateOptions, replicate, type ServiceMember, type StateMachine } from '@synod/services';
 import { settled, slowElections } from '@synod/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -1,11 +1,13 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createBackup, memoryNetwork } from '@synod/log';
-import { replicate, type StoreMember, store } from '@synod/services';
+import { memoryNetwork } from '@synod/log';
+import { createBackup } from '@synod/log/internal';
+import { replicate, store } from '@synod/services';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { encodeEntry } from '../src/protocol/entry.js';
 import { restoreBackup } from '../src/restore-backup.js';
+import type { StoreMember } from '../src/serve-store.js';
 import { createStateMachine } from '../src/state/machine.js';
 import { commandEntry, listApplication } from './applications.js';
 

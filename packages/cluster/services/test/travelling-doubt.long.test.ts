@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { memoryLogDisk } from '@synod/log';
-import { nodeDisk } from '@synod/runtime';
+import { memoryLogDisk } from '@synod/log/internal';
+import { nodeDisk } from '@synod/runtime/internal';
 import { type ReplicateOptions, replicate, restoreBackup } from '@synod/services';
 import { freeAddress, temporaryDir } from '@synod/testing';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { nodeDisk } from '@synod/runtime';
+import { nodeDisk } from '@synod/runtime/internal';
 import { type ReplicateOptions, restoreBackup } from '@synod/services';
 import { confirmMemberState } from '@synod/services/internal';
 import { describe, expect, test, vi } from 'vitest';

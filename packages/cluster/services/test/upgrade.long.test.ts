@@ -1,4 +1,5 @@
-import { memoryLogDisk, memoryNetwork } from '@synod/log';
+import { memoryNetwork } from '@synod/log';
+import { memoryLogDisk } from '@synod/log/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { replicate } from '../src/index.js';
 import { decodeData } from '../src/protocol/data.js';

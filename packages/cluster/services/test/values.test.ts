@@ -1,5 +1,6 @@
 import { text } from 'node:stream/consumers';
-import { memoryLogDisk, memoryNetwork } from '@synod/log';
+import { memoryNetwork } from '@synod/log';
+import { memoryLogDisk } from '@synod/log/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ReplicateOptions, type StateMachine, store } from '../src/index.js';
 import { encodeData } from '../src/protocol/data.js';

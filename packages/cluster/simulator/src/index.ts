@@ -7,13 +7,7 @@
 export { type DriveLogOptions, type LogAdapter, type LogModel, logAdapter } from './adapters/log.js';
 export type { MultiPaxosState } from './adapters/log-state.js';
 export type { PaxosModel } from './adapters/model.js';
-export type { DrivenRoles } from './adapters/roles.js';
-export {
-  type DriveRolesOptions,
-  type PaxosParameters,
-  type RolesAdapter,
-  rolesAdapter,
-} from './adapters/roles.js';
+export { type DriveRolesOptions, type RolesAdapter, rolesAdapter } from './adapters/roles.js';
 export { ScheduleError } from './errors.js';
 export type { ClientRequest, LogChecker } from './log/checker.js';
 export type { InFlightPacket, LogNetwork, Packet } from './log/network.js';
@@ -34,33 +28,17 @@ export type { ReplicaTiming } from './log/timing.js';
 // A world is a simulated cluster. A move is one step of it, such as a delivery or a crash; a schedule lists moves.
 export { type LogWorld, type LogWorldOptions, openLogWorld, replayLog } from './log/world.js';
 export type { PaxosNode } from './paxos/node.js';
-export type {
-  Clock,
-  InFlight,
-  MessageName,
-  Move,
-  Run,
-  Schedule,
-  SimulatedEvent,
-  Violation,
-} from './paxos/run.js';
+export type { InFlight, MessageName, Move, Run, Schedule, SimulatedEvent, Violation } from './paxos/run.js';
 export { outcomeOf, traceOf } from './paxos/run.js';
 export { type SimulateOptions, simulate } from './paxos/simulate.js';
-export {
-  type MoveResult,
-  type NodeView,
-  openWorld,
-  replay,
-  type World,
-  type WorldOptions,
-} from './paxos/world.js';
+export { type MoveResult, openWorld, replay, type World, type WorldOptions } from './paxos/world.js';
 export type { Cost } from './savings/cost.js';
 // `savings` measures the cost of consensus with and without each Paxos optimisation.
 export { type Saving, type SavingsOptions, savings } from './savings/optimisations.js';
 export { logScheduleText, readLogSchedule } from './schedule/log.js';
 export { readSchedule, scheduleText } from './schedule/paxos.js';
 export type { Disk } from './simulation/disk.js';
-export { allFaults, type FaultName, type Faults, faultNames, noFaults } from './simulation/fault-rates.js';
+export { allFaults, type Faults } from './simulation/fault-rates.js';
 export type { Handshake } from './simulation/handshake.js';
 export type { MachineMove, SimulatedNode } from './simulation/node.js';
 export {
@@ -79,11 +57,10 @@ export {
   type LogStory,
   type LogStoryPart,
   type LogStoryState,
-  logStorySchedule,
   narrateLogStory,
 } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
-export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
+export { narrateStory } from './stories/render.js';
 // The state that a story has reached, against which its assertions are checked.
 export type { StoryState } from './stories/state.js';
 export type { Part, Story } from './stories/story.js';
@@ -91,20 +68,17 @@ export type { Part, Story } from './stories/story.js';
 export { studyPrograms } from './study/programs.js';
 export {
   findStudyFailure,
-  hasFailed,
   replayStudy,
   type StudyFailure,
   type StudyFinding,
   type StudyRun,
-  simulateStudy,
 } from './study/run.js';
 // `Surroundings` is the context that a node can read during a step.
-export type { StepContext, StudyCluster, StudyProgram } from './study/world.js';
-export {
-  enabledMoves,
-  queryResults,
-  type StudyMove,
-  type StudySystem,
-  type StudyWorld,
-  studyMovesOf,
+export type {
+  StepContext,
+  StudyCluster,
+  StudyMove,
+  StudyProgram,
+  StudySystem,
+  StudyWorld,
 } from './study/world.js';

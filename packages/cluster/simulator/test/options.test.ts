@@ -2,7 +2,6 @@ import { clusterOf } from '@synod/roles';
 import {
   logAdapter,
   narrateSchedule,
-  noFaults,
   openLogWorld,
   openWorld,
   replay,
@@ -13,6 +12,7 @@ import {
   simulateLog,
 } from '@synod/simulator';
 import { expect, test } from 'vitest';
+import { noFaults } from '../src/simulation/fault-rates.js';
 
 const cluster = clusterOf(['a1']);
 const schedule = { cluster, timing: {}, limits: {}, moves: [] };

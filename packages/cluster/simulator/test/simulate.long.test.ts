@@ -1,17 +1,8 @@
 import { createHash } from 'node:crypto';
 import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
-import {
-  allFaults,
-  type FaultName,
-  faultNames,
-  noFaults,
-  outcomeOf,
-  productionProtocol,
-  replay,
-  scheduleText,
-  simulate,
-} from '../src/index.js';
+import { allFaults, outcomeOf, productionProtocol, replay, scheduleText, simulate } from '../src/index.js';
+import { type FaultName, faultNames, noFaults } from '../src/simulation/fault-rates.js';
 import { conforms, run, shapes } from './support.js';
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, seed) => seed);

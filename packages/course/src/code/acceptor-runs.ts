@@ -1,7 +1,7 @@
 // Gives the learner's acceptor every short sequence of messages, and crashes a durable one after each effect.
 // The oracle is the starting file of the durable acceptor, which is correct while it stays up.
 
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import inspect from 'object-inspect';
 import { filesOf } from '../content.js';
 import { Rejection } from '../exercise.js';

@@ -1,7 +1,7 @@
 // Drives the learner's acceptor through a model of Paxos, as `synod drive` does. The adapter plays the network and the leaders.
 import { driveBehaviours, generateBehaviours, type NativeAdapter } from '@synod/conformance';
 import { modulesModel, type TraceReport } from '@synod/conformance/browser';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { paxosFiles } from '../chapters/models.js';
 import { filesOf } from '../content.js';
 import { type ModelSource, Rejection } from '../exercise.js';

@@ -1,4 +1,4 @@
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { type Files, Rejection } from '../exercise.js';
 import { Cluster, type ClusterFrame, type ClusterMove } from './cluster.js';
 import { Program, type ProgramGrader } from './program.js';

@@ -1,5 +1,5 @@
 // The host of exercise 10.3: acceptors, a network and a client for the learner's leaders and replicas.
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { Rejection } from '../exercise.js';
 import { callStep } from './acceptor.js';
 import { canonical, type Message } from './plain.js';

@@ -1,5 +1,5 @@
 // Gives the learner's learner every short sequence of votes.
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { Rejection } from '../exercise.js';
 import type { Message } from './plain.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';

@@ -1,6 +1,7 @@
 // Delivers promises to the learner's proposer in every order, and evaluates Phase2a of Paxos.tla on each proposal.
 import type { Evaluator } from '@synod/compiler';
-import { counted, parseValue } from '@synod/tla';
+import { parseValue } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { paxosFiles } from '../chapters/models.js';
 import { Rejection } from '../exercise.js';
 import { evaluatorOf, load } from '../model.js';

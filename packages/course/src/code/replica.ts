@@ -1,5 +1,5 @@
 // Gives the learner's replica the entries of a log in many orders.
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { Rejection } from '../exercise.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';
 

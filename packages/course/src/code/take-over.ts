@@ -1,5 +1,5 @@
 // Calls the learner's takeOver after each of many runs of earlier leaders.
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { Rejection } from '../exercise.js';
 import { canonical } from './plain.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';

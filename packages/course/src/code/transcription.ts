@@ -1,5 +1,6 @@
 // Compares actions that the learner wrote as generators with the compiled specification, state by state.
-import { counted, key, type TlaSet, type TlaValue } from '@synod/tla';
+import { key, type TlaSet, type TlaValue } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { Rejection } from '../exercise.js';
 import { inEachModel, type Reference } from '../graders/definitions.js';
 import { toCounterexample } from '../graders/run.js';

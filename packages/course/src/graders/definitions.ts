@@ -1,7 +1,8 @@
 // Graders of TLA+ definitions. Each compares meanings with the model checker, so the wording of an answer is free.
-import { shownConjuncts } from '@synod/conformance/browser';
+import { shownConjuncts } from '@synod/conformance/browser/internal';
 import type { ViolatedResult } from '@synod/explorer';
-import { counted, key, parseActionLabel, type TlaSet, type TlaValue } from '@synod/tla';
+import { key, parseActionLabel, type TlaSet, type TlaValue } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { definitionLine, forbidInAnswer } from '../answer-regions.js';
 import { type Files, type Grader, type ModelSource, Rejection, type Submission } from '../exercise.js';
 import { assertHolds, check, evaluatorOf, load, type State, wrapperModel } from '../model.js';

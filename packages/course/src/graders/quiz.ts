@@ -1,4 +1,4 @@
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { type Grader, Rejection, type Submission } from '../exercise.js';
 import { answerLines } from './text-lines.js';
 

@@ -1,6 +1,7 @@
 // Graders of runs that the learner writes by hand, one step per line.
-import { shownConjuncts } from '@synod/conformance/browser';
-import { counted, key, parseActionLabel, SynodError, type TlaSet } from '@synod/tla';
+import { shownConjuncts } from '@synod/conformance/browser/internal';
+import { key, parseActionLabel, SynodError, type TlaSet } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { type Counterexample, type Grader, type ModelSource, Rejection } from '../exercise.js';
 import { stateText, stateTexts } from '../model.js';
 import { lastOf, type Run, Stepper } from '../stepper.js';

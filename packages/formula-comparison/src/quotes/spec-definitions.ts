@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { type Expression, linesOf, type Module, parseModule, type Span } from '@synod/compiler';
+import { type Expression, type Module, parseModule, type Span } from '@synod/compiler';
+import { linesOf } from '@synod/compiler/internal';
 import { InputError } from '@synod/tla';
-import { readModuleText } from '@synod/tla/node';
+import { readModuleText } from '@synod/tla/node/internal';
 import { type Token, tokensOfLine } from './tokens.js';
 
 /** A named unit of a TLA+ module. */

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Model, ResultCache } from '@synod/conformance';
+import type { Model } from '@synod/conformance';
+import type { ResultCache } from '@synod/conformance/internal';
 import { assertConstantsMatch, closestMatch } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
+import { type Manifest, verifySources } from '@synod/tla/node';
+import { readManifest } from '@synod/tla/node/internal';
 import { declareImpliedActions } from '../implied-actions.js';
 import { folderOf, type ModelEntry, type Project } from '../project.js';
 

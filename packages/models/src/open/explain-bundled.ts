@@ -9,7 +9,7 @@ import {
   type StateSpace,
   withRelativePath,
 } from '@synod/conformance/internal';
-import type { ExplainedDivergence } from '@synod/conformance/text';
+import type { ExplainedDivergence } from '@synod/conformance/text/internal';
 import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';

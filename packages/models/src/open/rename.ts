@@ -7,7 +7,8 @@ import {
   memoize,
   type Pattern,
 } from '@synod/conformance/internal';
-import { type Label, labelKey } from '@synod/spec';
+import type { Label } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { isTuple, type Json, key, mapping, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { components, functions } from './terms.js';
 

@@ -9,7 +9,8 @@ import {
   validateAgainstSpace,
 } from '@synod/conformance/internal';
 import type { Constants } from '@synod/spec';
-import { counted, fromJson, InputError, key, set, type TlaSet, type TlaValue } from '@synod/tla';
+import { fromJson, InputError, key, set, type TlaSet, type TlaValue } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { Model } from '../model.js';
 import { ballotsOf, type Fitting } from './fitting.js';
 import { mentioned } from './infer-constants.js';

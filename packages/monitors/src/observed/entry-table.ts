@@ -2,7 +2,8 @@ import { createHash, randomUUID } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describeFileError, InputError, type Place } from '@synod/tla';
+import { InputError, type Place } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 
 /** An entry takes two numbers: the digest of its command, and the file and line that first had it. */
 const [pageEntries, entryWidth] = [128, 2];

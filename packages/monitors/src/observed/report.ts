@@ -2,7 +2,7 @@
 
 import { join, relative } from 'node:path';
 import type { Project } from '@synod/models/internal';
-import { readModuleText } from '@synod/tla/node';
+import { readModuleText } from '@synod/tla/node/internal';
 import {
   type DivergenceReport,
   type EventReport,

@@ -1,5 +1,6 @@
 import type { Project } from '@synod/models/internal';
-import { counted, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { isSilentLog, type TraceEvent, type TraceStream } from '@synod/trace-validation/internal';
 import { assertSameRun, declaredConstants } from './header.js';
 import { observedLog } from './log/specification.js';

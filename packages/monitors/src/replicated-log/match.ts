@@ -1,5 +1,6 @@
 import { type LogConstants, newWindow, type WindowLimits } from '@synod/multipaxos';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type DisabledEvent, EventMerger, type ProcessExcerpt } from './merge.js';
 import type { RecordedEvent, TraceFile } from './read.js';
 

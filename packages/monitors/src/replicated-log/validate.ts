@@ -2,9 +2,9 @@ import { join, relative } from 'node:path';
 import type { Project } from '@synod/models/internal';
 import type { LogConstants } from '@synod/multipaxos';
 import { headerConstants, type TraceHeader } from '@synod/state-space/internal';
-import { counted, formatError, InputError, TlaSet, type TlaValue } from '@synod/tla';
-import { readModuleText } from '@synod/tla/node';
-import { type Input, openInput } from '@synod/tla/node/internal';
+import { formatError, InputError, TlaSet, type TlaValue } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
+import { type Input, openInput, readModuleText } from '@synod/tla/node/internal';
 import {
   concludeTrace,
   gapText,

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { InputError } from '@synod/tla';
-import { readBytesSync } from '@synod/tla/node';
+import { readBytesSync } from '@synod/tla/node/internal';
 
 const chunkBytes = 65_536;
 

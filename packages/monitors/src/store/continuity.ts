@@ -1,4 +1,5 @@
-import type { CheckpointWindow, Problem } from '@synod/multipaxos';
+import type { Problem } from '@synod/multipaxos';
+import type { CheckpointWindow } from '@synod/multipaxos/internal';
 import { InputError } from '@synod/tla';
 import { checkpointOf } from './format.js';
 import { formatPosition, type MemberCursor, type Restart } from './member-cursor.js';

@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { MemberCursor } from './member-cursor.js';
 import type { Entry } from './reader.js';
 

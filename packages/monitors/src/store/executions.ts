@@ -1,4 +1,4 @@
-import type { CheckpointWindow } from '@synod/multipaxos';
+import type { CheckpointWindow } from '@synod/multipaxos/internal';
 import type { SegmentEvent } from './format.js';
 import { falseGuard, formatPosition, type MemberCursor, type Violation } from './member-cursor.js';
 import type { FilePosition } from './reader.js';

@@ -1,6 +1,7 @@
 import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
-import { describeFileError, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 
 const chunkBytes = 65_536;
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { AcceptorCheckpoint } from '@synod/multipaxos';
+import type { AcceptorCheckpoint } from '@synod/multipaxos/internal';
 import {
   eventOf,
   type FieldCheck,

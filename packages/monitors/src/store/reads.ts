@@ -1,4 +1,4 @@
-import type { CheckpointWindow } from '@synod/multipaxos';
+import type { CheckpointWindow } from '@synod/multipaxos/internal';
 import type { SegmentEvent, SegmentHeader } from './format.js';
 import { falseGuard, type MemberCursor, type Violation } from './member-cursor.js';
 

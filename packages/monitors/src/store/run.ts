@@ -1,12 +1,6 @@
 import { majorities } from '@synod/models/internal';
-import {
-  type CheckpointWindow,
-  type LogEnd,
-  type LogEvent,
-  type LogStart,
-  newCheckpointWindow,
-  type WindowLimits,
-} from '@synod/multipaxos';
+import type { LogEnd, LogEvent, LogStart, WindowLimits } from '@synod/multipaxos';
+import { type CheckpointWindow, newCheckpointWindow } from '@synod/multipaxos/internal';
 import { InputError } from '@synod/tla';
 import { ContinuityCheck, followsTruncatedFile } from './continuity.js';
 import type { CopySkew } from './copy-skew.js';

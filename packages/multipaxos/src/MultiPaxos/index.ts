@@ -1,8 +1,4 @@
-/**
- * Low-level API. The TypeScript transcription of MultiPaxos.tla. Operators have the same names as in that module.
- *
- * @packageDocumentation
- */
+// The TypeScript transcription of MultiPaxos.tla. Operators have the same names as in that module. The comparison of formulas loads it by its path.
 
 export type { Command } from '../Log/index.js';
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b, Send } from './actions.js';

@@ -1,8 +1,4 @@
-/**
- * Low-level API. The TypeScript transcription of MultiPaxosLeader.tla.
- *
- * @packageDocumentation
- */
+// The TypeScript transcription of MultiPaxosLeader.tla. The comparison of formulas loads it by its path.
 
 export { Gap, InOrder, LeaderNext, NoopAssumption, Propose } from './definitions.js';
 export { MultiPaxosLeader } from './specification.js';

@@ -1,8 +1,4 @@
-/**
- * Low-level API. A TypeScript transcription of ReplicatedLog.tla. Most exports have the names of its definitions.
- *
- * @packageDocumentation
- */
+// A TypeScript transcription of ReplicatedLog.tla. Most exports have the names of its definitions. The comparison of formulas loads it by its path.
 
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
 export { CommandAssumption } from './constants.js';

@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { EventLoop, Job } from './event-loop.js';
 import { captureStack, locationText } from './location.js';
 import type { Branch } from './plan.js';

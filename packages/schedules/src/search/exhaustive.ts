@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Plan, Rules } from '../run/plan.js';
 import type { Run } from '../run/run.js';
 import { allSchedules, executeInTime, pollingPlan } from './plans.js';

@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import type { ScheduleOptions } from '../options.js';
 import type { Plan, Rules } from '../run/plan.js';
 import type { Run } from '../run/run.js';

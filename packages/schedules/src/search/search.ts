@@ -1,5 +1,5 @@
 import type { ModelSettings } from '@synod/state-space/node/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Plan } from '../run/plan.js';
 import { finishInitialization } from '../run/real-work.js';
 import { Run, type Setup } from '../run/run.js';

@@ -12,9 +12,7 @@ export {
   type RecordedHeader,
   type Recorder,
   type RecorderOptions,
-  type ResumePoint,
   recorder,
-  type SlowFlush,
   type WrittenEvent,
 } from './recorder.js';
 export {

@@ -1,6 +1,7 @@
 import { type BigIntStats, type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
-import { describeFileError, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 
 /** Metadata files of operating systems and tools, and the pending clocks of a node, which are ignored silently. */
 const ignoredFiles =

@@ -1,6 +1,7 @@
 // The verdict on one run of any implementation of Paxos.
 
-import { counted, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import {
   concludeTrace,
   inconclusiveVerdict,

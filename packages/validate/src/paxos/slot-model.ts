@@ -15,7 +15,7 @@ import {
 } from '@synod/state-space/internal';
 import { openModule } from '@synod/state-space/node/internal';
 import { type Config, key, parseConfig, parseValue, set, type TlaValue } from '@synod/tla';
-import { readText } from '@synod/tla/node';
+import { readText } from '@synod/tla/node/internal';
 import { type Action, signatures } from './lines.js';
 import { type RuleName, rules } from './rules.js';
 

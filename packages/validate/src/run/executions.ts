@@ -1,7 +1,7 @@
 import type { Deadline } from '@synod/state-space/internal';
-import { describeFileError, InputError } from '@synod/tla';
-import { readText } from '@synod/tla/node';
-import { type Input, openInput } from '@synod/tla/node/internal';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
+import { type Input, openInput, readText } from '@synod/tla/node/internal';
 import {
   type BatchedStream,
   isSilentLog,

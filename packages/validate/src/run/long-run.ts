@@ -1,4 +1,5 @@
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import {
   concludeTrace,
   createRunValidator,

@@ -1,6 +1,6 @@
 // What every engine must make of compound ballots, and of values that are any JSON.
 import { join } from 'node:path';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { expect, it } from 'vitest';
 import { validateTraces } from '../../src/index.js';
 import { randomRun, reportsOf, round, step, verdictsOf } from '../own-names.js';

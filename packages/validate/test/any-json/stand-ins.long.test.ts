@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { expect, it } from 'vitest';
 import { randomRun, reportsOf } from '../own-names.js';
 import { Acceptor, high, low, put } from './cases.js';

@@ -1,5 +1,5 @@
 // Single-decree Paxos over a network that loses and reorders messages, logged for the kit and for Paxos.tla.
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 
 export type Bug = 'few promises' | 'ignores votes' | 'ignores promise' | 'few votes';
 

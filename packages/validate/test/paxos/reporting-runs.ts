@@ -1,5 +1,5 @@
 // Multi-Paxos with compaction, replies in two parts and repeated prepares, whose promises log their reports.
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { acceptors } from './traces.js';
 
 export const bugs = [

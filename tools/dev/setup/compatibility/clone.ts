@@ -1,7 +1,7 @@
-// Access to a built clone of this repository or to the installed `synod` package, through its public entry points only.
+// Access to a built clone of this repository, through the entry points of its packages.
 
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -11,8 +11,10 @@ import type * as Log from '@synod/log';
 import type * as Recorder from '@synod/recorder';
 import type * as Roles from '@synod/roles';
 import type * as Runtime from '@synod/runtime';
+import type * as RuntimeInternal from '@synod/runtime/internal';
 import type * as Schedules from '@synod/schedules';
 import type * as Services from '@synod/services';
+import type * as ServicesInternal from '@synod/services/internal';
 import type * as Simulator from '@synod/simulator';
 import type * as Trace from '@synod/trace/internal';
 import { packageDir } from '../packages.mjs';
@@ -24,35 +26,33 @@ interface Packages {
   readonly log: typeof Log;
   readonly recorder: typeof Recorder;
   readonly roles: typeof Roles;
-  readonly runtime: typeof Runtime;
+  readonly runtime: typeof Runtime & typeof RuntimeInternal;
   readonly schedules: typeof Schedules;
-  readonly services: typeof Services;
+  readonly services: typeof Services & typeof ServicesInternal;
   readonly simulator: typeof Simulator;
   readonly trace: typeof Trace;
 }
 
-function manifestOf(root: string, name: string): { dir: string; main: string; bin: string } {
-  const isClone = existsSync(join(root, 'pnpm-workspace.yaml'));
-  const dir = isClone ? join(root, packageDir(root, name)) : root;
-  const { exports, bin } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
-  // The CLI has only internal entry points.
-  const entry = isClone ? (exports['.'] ?? exports['./internal']) : exports[`./${name}`];
-  return { dir, main: entry?.default, bin: bin?.synod };
+function manifestOf(root: string, name: string) {
+  const dir = join(root, packageDir(root, name));
+  return { dir, ...JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8')) };
 }
 
-/** Imports the main entry point of `@synod/NAME`. */
-export function importPackage<Name extends keyof Packages>(
+/** Imports `@synod/NAME` with its internal exports, because a name can be public in one release and internal in another. */
+export async function importPackage<Name extends keyof Packages>(
   root: string,
   name: Name,
 ): Promise<Packages[Name]> {
-  const { dir, main } = manifestOf(root, name);
-  return import(pathToFileURL(join(dir, main)).href);
+  const { dir, exports } = manifestOf(root, name);
+  const entries = [exports['./internal'], exports['.']].filter((entry) => entry !== undefined);
+  const modules = entries.map((entry) => import(pathToFileURL(join(dir, entry.default)).href));
+  return Object.assign({}, ...(await Promise.all(modules)));
 }
 
 /** The path of the `synod` executable. */
 export function executable(root: string): string {
   const { dir, bin } = manifestOf(root, 'trace');
-  return join(dir, bin);
+  return join(dir, bin.synod);
 }
 
 /** Runs a command in this process, which is much cheaper than starting another. Calls must not overlap. */

@@ -2,7 +2,8 @@
 import { deepStrictEqual } from 'node:assert';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { KeyValue, RangeReply, StoreClient, StoreMember, StoreSize } from '@synod/services';
+import type { KeyValue, RangeReply, StoreClient, StoreSize } from '@synod/services';
+import type { StoreMember } from '@synod/services/internal';
 import { freeAddresses, importPackage, type Scratch, until, withScratch } from './clone.js';
 import { readSample } from './releases.js';
 

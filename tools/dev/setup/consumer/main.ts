@@ -6,9 +6,10 @@ import { prove } from '@synod/prover';
 import { memorySink, recorder } from '@synod/recorder';
 import { clusterOf } from '@synod/roles';
 import { memoryDisk, memoryNetwork, openLedger, startNode } from '@synod/runtime';
-import { messageReader, readDump } from '@synod/tla';
+
+import { readDump } from '@synod/tla';
 import { readBytes } from '@synod/tla/node';
-import { exitMeaning } from '@synod/tlc';
+
 import {
   compiler,
   conformance,
@@ -22,7 +23,7 @@ import {
 } from './portable.js';
 
 console.log(`tla: ${tla()}; ${invalidConstantsCode()}`);
-console.log(`tla/node: ${await dump()}; ${messages('Error: Invariant Inv is violated.\n')}`);
+console.log(`tla/node: ${await dump()}`);
 console.log(`paxos: ${paxos()}`);
 console.log(`voting: ${voting()}`);
 console.log(`liveness: ${liveness()}`);
@@ -34,7 +35,6 @@ console.log(`roles: ${roles()}`);
 console.log(`simulator: ${simulator()}`);
 console.log(`recorder: ${recorded()}`);
 console.log(`runtime: ${await node()}`);
-console.log(`tlc: ${exitMeaning(12)}`);
 
 /** Counts the states in a TLC dump. */
 async function dump(): Promise<string> {
@@ -68,14 +68,6 @@ async function prover(): Promise<string> {
   const theorem = 'THEOREM \\A n \\in Nat : n + n >= n';
   await writeFile('Sum.tla', `---- MODULE Sum ----\nEXTENDS Naturals\n${theorem}\n====`);
   return (await prove('Sum.tla')).verdict;
-}
-
-function messages(output: string): string {
-  const lines: string[] = [];
-  const reader = messageReader(({ kind, text }) => lines.push(`${kind}: ${text}`));
-  for (const line of output.split('\n')) reader.line(line);
-  reader.end();
-  return lines.join(', ');
 }
 
 function recorded(): string {

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { insertMutants, sampleMutants } from './sample.mjs';
 
 /** The tests that are meant to notice a wrong verdict or write. */

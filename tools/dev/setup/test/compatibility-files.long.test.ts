@@ -8,8 +8,8 @@ import {
   readMapping,
   type Trace,
 } from '@synod/conformance';
-import { parseConfiguration } from '@synod/runtime';
-import { parseManifest } from '@synod/tla/node';
+import { parseConfiguration } from '@synod/runtime/internal';
+import { parseManifest } from '@synod/tla/node/internal';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { synod } from '../../../trace/test/synod.js';
 

@@ -18,7 +18,6 @@ function loadedModules(entry: string): readonly string[] {
 
 // One import from a package's main entry point is enough to load all of it, with its dependencies.
 it.each([
-  ['judge', /\/(?:compiler|tlc-comparison|model-testing)\//],
   ['text', /\/(?:compiler|spec|model-testing)\/|\/search\//],
   ['fast-check/index', /\/(?:tlc-comparison|coverage)\//],
   ['vitest/index', /\/tlc-comparison\//],

@@ -13,8 +13,8 @@ import {
   shrunkTitle,
   suggestionText,
   traceText,
-} from '@synod/conformance/text';
-import { thousands } from '@synod/tla';
+} from '@synod/conformance/text/internal';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { ConditionLine, Panel } from './common.js';
 import { CausalNote } from './failure.js';

@@ -6,7 +6,8 @@ import type {
   ReadReport,
   TraceReport,
 } from '@synod/conformance/internal';
-import { causalText, lastChangeText, noColours, placeText } from '@synod/conformance/text';
+import { noColours } from '@synod/conformance/text';
+import { causalText, lastChangeText, placeText } from '@synod/conformance/text/internal';
 import type { JSX } from 'preact';
 import { ConditionLine, Panel } from './common.js';
 

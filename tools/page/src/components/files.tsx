@@ -1,4 +1,4 @@
-import { decodeText } from '@synod/tla';
+import { decodeText } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import type { OpenedFile } from '../types.js';
 

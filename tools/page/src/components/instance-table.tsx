@@ -1,6 +1,6 @@
 import type { InstancesReport } from '@synod/conformance/internal';
-import { keyText } from '@synod/conformance/text';
-import { thousands } from '@synod/tla';
+import { keyText } from '@synod/conformance/text/internal';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { verdictLabel } from '../describe/trace.js';
 

@@ -1,6 +1,6 @@
 import type { Conjunct, EventReport, PaxosView, ReadReport, TraceReport } from '@synod/conformance/internal';
-import { firstMismatch, shortFileNames } from '@synod/conformance/text';
-import { thousands } from '@synod/tla';
+import { firstMismatch, shortFileNames } from '@synod/conformance/text/internal';
+import { thousands } from '@synod/tla/internal';
 import { type Fold, foldsBetween } from '../components/run-folds.js';
 import type { RunRow } from '../components/run-list.js';
 import type { BallotState, Vote } from '../state/ballot-state.js';

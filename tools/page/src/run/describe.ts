@@ -1,4 +1,4 @@
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { RunRow } from '../components/run-list.js';
 import { describeStep, messageSources, type StepDescription } from '../describe/step.js';
 import { elementsOf, parseCached, plainText } from '../state/values.js';

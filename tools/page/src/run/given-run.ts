@@ -1,5 +1,5 @@
 // Runs that the page shows as they were found, so that it need not be able to evaluate their specification.
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { EnabledStep, Path, ValidatedTrace, Violation } from '../types.js';
 
 export interface GivenRun {

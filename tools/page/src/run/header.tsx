@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { ErrorMessage, Progress, ViewHeader } from '../components/common.js';
 import { GroupedMenu } from '../components/grouped-menu.js';

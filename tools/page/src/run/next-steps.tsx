@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { ValueMark } from '../components/ballot-diagram.js';

@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { ValueMark } from '../components/ballot-diagram.js';
 import { ConditionLine, Panel } from '../components/common.js';

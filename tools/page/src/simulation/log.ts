@@ -1,4 +1,4 @@
-import { batchId } from '@synod/replica';
+import { batchId } from '@synod/replica/internal';
 import type { Cluster, NodeId } from '@synod/roles';
 import {
   type LogMove,

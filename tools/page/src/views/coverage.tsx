@@ -1,7 +1,7 @@
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { CoverageCount, CoverageReport, CoveredTrace } from '@synod/conformance/internal';
-import { filesText } from '@synod/conformance/text';
-import { thousands } from '@synod/tla';
+import { filesText } from '@synod/conformance/text/internal';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { Panel, ViewHeader } from '../components/common.js';
 import { Warnings } from '../components/verdict.js';

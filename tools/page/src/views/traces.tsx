@@ -1,7 +1,7 @@
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { InstancesReport, TraceReport } from '@synod/conformance/internal';
-import { filesText, instancesText, recordsText } from '@synod/conformance/text';
-import { thousands } from '@synod/tla';
+import { filesText, instancesText, recordsText } from '@synod/conformance/text/internal';
+import { thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';

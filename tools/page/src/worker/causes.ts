@@ -1,5 +1,5 @@
-import type { DivergenceReport, ModelValidation } from '@synod/conformance/browser';
-import { firstMismatch } from '@synod/conformance/text';
+import type { DivergenceReport, ModelValidation } from '@synod/conformance/browser/internal';
+import { firstMismatch } from '@synod/conformance/text/internal';
 import { key, type TlaValue } from '@synod/tla';
 import { elementsOf, entriesOf } from '../state/values.js';
 

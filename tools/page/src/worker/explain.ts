@@ -1,6 +1,6 @@
 import type { Modules, Span } from '@synod/compiler';
 import { type AbstractStep, followRefinements, type Guard, type Refinements } from '@synod/compiler/internal';
-import { shownConjuncts } from '@synod/conformance/browser';
+import { shownConjuncts } from '@synod/conformance/browser/internal';
 import { key, SynodError } from '@synod/tla';
 import type { ConditionText, DefinitionText, Outline, StepExplanation, StepImage } from '../run/types.js';
 import { parseState } from '../state/values.js';

@@ -7,8 +7,8 @@ import {
   otherWarnings,
   strictVerdict,
 } from '@synod/explorer/internal';
-import { type Config, counted, formatError, key, parseConfig, thousands } from '@synod/tla';
-import { excerptOf } from '@synod/tla/internal';
+import { type Config, formatError, key, parseConfig } from '@synod/tla';
+import { counted, excerptOf, thousands } from '@synod/tla/internal';
 import { toBehaviour } from '../describe/check-result.js';
 import { maxSearchStates } from '../limits.js';
 import type { Behaviour, ModelSource, SearchResult } from '../types.js';

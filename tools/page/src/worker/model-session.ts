@@ -6,7 +6,7 @@ import {
   forEachSuccessor,
   traverseStateSpace,
 } from '@synod/compiler/internal';
-import { shownConjuncts } from '@synod/conformance/browser';
+import { shownConjuncts } from '@synod/conformance/browser/internal';
 import type { Label } from '@synod/spec';
 import { key, SynodError, type TlaValue } from '@synod/tla';
 import { actionSentence, nextStateFormula } from '../describe/action.js';

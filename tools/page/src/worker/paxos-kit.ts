@@ -1,5 +1,5 @@
 import type { PaxosView } from '@synod/conformance/internal';
-import { escapeInvisible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import { checkRun, observedPaxosLoader, paxosView } from '@synod/validate/internal';
 import type { ModelSource, ValidatedTrace } from '../types.js';
 import { withModel } from './load.js';

@@ -1,21 +1,30 @@
 import { evaluator } from '@synod/compiler';
 import {
-  type BehaviourStep,
   type EventReport,
-  eventReport,
-  type ModelValidation,
   modulesModel,
   readExecution,
   readMappedLog,
   readMapping,
   reportTrace,
   type Trace,
-  type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
+import {
+  type BehaviourStep,
+  eventReport,
+  type ModelValidation,
+  type TraceEvent,
+} from '@synod/conformance/browser/internal';
 import { joinParts, type RunValidation, silentLogWarning } from '@synod/conformance/internal';
-import { escapeInvisible, laneRows, listedRuns, orderedPrefixes, shorten } from '@synod/conformance/text';
-import { decodeText, InputError, type TlaValue } from '@synod/tla';
+import {
+  escapeInvisible,
+  laneRows,
+  listedRuns,
+  orderedPrefixes,
+  shorten,
+} from '@synod/conformance/text/internal';
+import { InputError, type TlaValue } from '@synod/tla';
+import { decodeText } from '@synod/tla/internal';
 import { toBallotState } from '../state/ballot-state.js';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';

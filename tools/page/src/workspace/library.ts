@@ -1,4 +1,4 @@
-import { filesText } from '@synod/conformance/text';
+import { filesText } from '@synod/conformance/text/internal';
 import { type BundledContent, paxosKitRoot } from '../bundled-files.js';
 import { isViolation } from '../describe/trace.js';
 import { isSchedule } from '../opened-files.js';

@@ -76,11 +76,14 @@ async function faultyIo(
   log: NonNullable<ReplicateOptions['log']>,
   currentFaults: () => typeof noFaults,
 ): Promise<Pick<ReplicateOptions, 'data' | 'transport'>> {
-  const [{ openLogStorage }, { nodeDisk, parseAddress, tcpTransport }, { clusterOf }] = await Promise.all([
-    import('@synod/log'),
-    import('@synod/runtime'),
-    import('@synod/roles'),
-  ]);
+  const [{ openLogStorage }, { nodeDisk, parseAddress }, { tcpTransport }, { clusterOf }] = await Promise.all(
+    [
+      import('@synod/log/internal'),
+      import('@synod/runtime/internal'),
+      import('@synod/runtime'),
+      import('@synod/roles'),
+    ],
+  );
   const cluster = clusterOf(Object.keys(members).toSorted(), { name: 'log' });
   const addresses = Object.fromEntries(
     Object.entries(members).flatMap(([member, text]) => {

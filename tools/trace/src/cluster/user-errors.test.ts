@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readConfiguration } from '@synod/runtime';
-import { readServerConfiguration } from '@synod/services';
+import { readServerConfiguration } from '@synod/services/internal';
 import { expect, it, onTestFinished } from 'vitest';
 import { readConfigFile } from './user-errors.js';
 

@@ -1,5 +1,6 @@
-import type { MemberConfiguration } from '@synod/services';
-import { InputError, parseJson } from '@synod/tla';
+import type { MemberConfiguration } from '@synod/services/internal';
+import { InputError } from '@synod/tla';
+import { parseJson } from '@synod/tla/internal';
 
 /** Converts user-facing errors of the runtime, the trace recorder and the services to one-line `InputError`s. */
 export async function withUserErrors<T>(action: () => Promise<T>): Promise<T> {
@@ -26,7 +27,7 @@ export function isServiceError(error: unknown): error is Error & { readonly code
 
 /** Reads a store member's configuration. @param id defaults to the member with a local address */
 export async function readMemberConfig(config: string, id: string | undefined): Promise<MemberConfiguration> {
-  const { memberConfiguration, readServerConfiguration } = await import('@synod/services');
+  const { memberConfiguration, readServerConfiguration } = await import('@synod/services/internal');
   return memberConfiguration(await readConfigFile(readServerConfiguration, config), id);
 }
 

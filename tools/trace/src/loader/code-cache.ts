@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { cachedDataVersionTag, deserialize, serialize } from 'node:v8';
 import { Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
-import { cacheDirectory } from '@synod/tlc';
+import { cacheDirectory } from '@synod/tlc/internal';
 import { evictLeastRecentlyUsed } from './eviction.js';
 
 /** A command takes about 3 MB. */

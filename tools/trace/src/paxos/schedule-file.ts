@@ -6,8 +6,9 @@ import {
   type Schedule,
   ScheduleError,
 } from '@synod/simulator';
-import { describeFileError, InputError } from '@synod/tla';
-import { readTextSync } from '@synod/tla/node';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
+import { readTextSync } from '@synod/tla/node/internal';
 
 /** The approximate size of a schedule with the maximum number of moves (simulator steps). */
 const maxFileBytes = 256 * 1024 * 1024;

@@ -1,13 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
-import {
-  describeFileError,
-  EvaluationError,
-  formatError,
-  InputError,
-  isOutOfMemory,
-  type Place,
-  SynodError,
-} from '@synod/tla';
+import { EvaluationError, formatError, InputError, type Place, SynodError } from '@synod/tla';
+import { describeFileError, isOutOfMemory } from '@synod/tla/internal';
 import { CommanderError } from 'commander';
 
 /** The message for an error. For a bug, this also prints the stack trace. */

@@ -1,5 +1,5 @@
 import type { Path, StateValues } from '@synod/conformance';
-import type { ExplainedDivergence } from '@synod/conformance/text';
+import type { ExplainedDivergence } from '@synod/conformance/text/internal';
 import { key } from '@synod/tla';
 
 /** Converts a divergence to JSON data. The field `decides` lists the TLA+ conjuncts that explain the divergence. */

@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { ShardReport } from '@synod/validate';
 
 /** Says which part of the input a run had. */

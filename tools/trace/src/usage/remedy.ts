@@ -1,7 +1,8 @@
 // Finds the remedy for a wrong command line. It runs only after a command has failed, so it cannot reject a valid one.
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { describeFileError, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 import { type Command, CommanderError } from 'commander';
 import { findCommandName, summaries } from '../command-table.js';
 import { shellQuote } from '../terminal/shell-quote.js';

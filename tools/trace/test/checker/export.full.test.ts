@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { openGraph, openSpecification } from '@synod/conformance';
 import { InputError } from '@synod/tla';
-import { readManifest } from '@synod/tla/node';
+import { readManifest } from '@synod/tla/node/internal';
 import { findTlc } from '@synod/tlc';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ExportSpecOptions, exportSpecCommand } from '../../src/checker/export/user-spec.js';

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { type Cluster, clusterOf, traceHeader } from '@synod/roles';
+import { type Cluster, clusterOf } from '@synod/roles';
+import { traceHeader } from '@synod/roles/internal';
 import {
   fileTraces,
   type LedgerEntry,

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type LogStorage, openLogStorage } from '@synod/log';
+import { type LogStorage, openLogStorage } from '@synod/log/internal';
 import { clusterOf } from '@synod/roles';
 import { openLedger } from '@synod/runtime';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';

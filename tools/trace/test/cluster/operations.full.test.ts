@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { memberConfiguration, readServerConfiguration } from '@synod/services';
+import { memberConfiguration, readServerConfiguration } from '@synod/services/internal';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../synod.js';
 import { actualTranscript, expectedTranscript, parseSections, startMachines } from './operations.js';

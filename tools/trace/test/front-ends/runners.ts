@@ -2,7 +2,8 @@
 /* oxlint-disable vitest/no-standalone-expect -- the matchers are among the front ends */
 import { join } from 'node:path';
 import { assertConforms, assertEquivalent } from '@synod/conformance';
-import { openSpecification, type TraceLine } from '@synod/conformance/vitest';
+import type { TraceLine } from '@synod/conformance/internal';
+import { openSpecification } from '@synod/conformance/vitest';
 import { openRecorder } from '@synod/recorder';
 import { assertSchedules } from '@synod/schedules';
 import { temporaryDir, writeFiles } from '@synod/testing';

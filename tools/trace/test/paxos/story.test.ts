@@ -2,7 +2,8 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
-import { stories, storySchedules } from '@synod/simulator';
+import { stories } from '@synod/simulator';
+import { storySchedules } from '@synod/simulator/internal';
 import { formatError, InputError } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
 import {

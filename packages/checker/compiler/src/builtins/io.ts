@@ -1,5 +1,5 @@
-import { decodeText, describeFileError, InputError, type TlaValue } from '@synod/tla';
-import { validText } from '@synod/tla/internal';
+import { InputError, type TlaValue } from '@synod/tla';
+import { decodeText, describeFileError, validText } from '@synod/tla/internal';
 import { effectful, effectfulPredicate, type Operations, pure } from '../builtins/operation.js';
 import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';

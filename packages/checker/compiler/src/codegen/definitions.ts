@@ -1,4 +1,4 @@
-import { hashOfKey } from '@synod/tla';
+import { hashOfKey } from '@synod/tla/internal';
 import { withoutOperatorArguments } from '../incremental/inline.js';
 import {
   call,

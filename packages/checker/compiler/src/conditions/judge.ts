@@ -1,6 +1,7 @@
 // Decides whether a condition can be replaced with TRUE or FALSE. If every explored state keeps its successors, a search
 // of the changed specification finds the same states and steps, by induction. So no second search is needed.
-import { InputError, isOutOfMemory } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { isOutOfMemory } from '@synod/tla/internal';
 import { operations } from '../builtins/table.js';
 import { emitProgram, type Program, type ProgramData } from '../codegen/program.js';
 import type { CompiledModel } from '../compile.js';

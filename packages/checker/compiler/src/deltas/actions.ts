@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import { getOrCompute } from '../cache.js';
 import type { Emit } from '../engine.js';
 import type { Span } from '../parse/syntax.js';

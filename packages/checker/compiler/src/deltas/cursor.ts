@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { ConcreteValue } from '../values/types.js';
 import { Bailout } from './bailout.js';
 import type { Entry, Facts, Variable } from './facts.js';

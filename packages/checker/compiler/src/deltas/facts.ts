@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import { totalOrder } from '../values/compare.js';
 import { internFunction, shapeOn, sortedSet, wordOf } from '../values/intern-table.js';
 import {

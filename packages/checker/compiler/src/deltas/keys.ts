@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { ExternalStates } from '../search/seen-set.js';
 import { unknownSpan } from '../values/errors.js';
 import { wordOf } from '../values/intern-table.js';

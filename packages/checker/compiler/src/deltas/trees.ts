@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import { asBailout, Bailout } from './bailout.js';
 import { type Cursor, historyLength } from './cursor.js';
 import type { Facts } from './facts.js';

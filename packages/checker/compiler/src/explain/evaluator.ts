@@ -1,6 +1,5 @@
 import {
   type Config,
-  counted,
   EvaluationError,
   InputError,
   key,
@@ -8,6 +7,7 @@ import {
   type Place,
   type TlaValue,
 } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { requireBoolean } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';

@@ -1,6 +1,7 @@
 // Follows a trace while one state is possible. See docs/internals/incremental-evaluation.md.
 
-import { type Label, labelKey } from '@synod/spec';
+import type { Label } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { InputError, type TlaValue } from '@synod/tla';
 import { getOrCompute, lazily } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';

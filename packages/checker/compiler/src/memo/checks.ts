@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { Engine, EngineProperty } from '../engine.js';
 import { isStressTest } from '../platform.js';
 import type { WithTable } from '../values/intern-table.js';

@@ -1,4 +1,4 @@
-import { ensureCapacity, IntList } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec/internal';
 import {
   internFunction,
   internModelValue,

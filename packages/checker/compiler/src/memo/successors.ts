@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { Emit } from '../engine.js';
 import type { MemoTable } from '../memo/table.js';
 import { compileFactory, unroll } from '../unroll.js';

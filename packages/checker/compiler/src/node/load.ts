@@ -2,9 +2,9 @@
 
 import { basename, dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Config, describeFileError, InputError } from '@synod/tla';
-import { findModules, readText } from '@synod/tla/node';
-import { bundledFile } from '@synod/tla/node/internal';
+import { type Config, InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
+import { bundledFile, findModules, readText } from '@synod/tla/node/internal';
 import { starterConfig } from '../diagnose/names.js';
 import type { parseModule } from '../parse/module.js';
 import {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadSpec } from '../../test/support.js';
-import { type Bullet, bulletsOf, type Definition, linesOf, type Module } from '../index.js';
+import type { Definition, Module } from '../index.js';
+import { type Bullet, bulletsOf, linesOf } from './syntax.js';
 
 async function definition(name: string): Promise<{ module: Module; parsed: Definition }> {
   const module = (await loadSpec('Paxos')).get('Paxos') as Module;

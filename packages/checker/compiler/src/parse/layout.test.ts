@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Definition, type Expression, type Module, parseModule, subexpressions } from '../index.js';
+import { type Definition, type Expression, type Module, parseModule } from '../index.js';
+import { subexpressions } from './syntax.js';
 
 const read = (lines: readonly string[], end = '\n'): Promise<Module> =>
   parseModule(['---- MODULE M ----', ...lines, '===='].join(end), 'M.tla');

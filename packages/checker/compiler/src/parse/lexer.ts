@@ -1,5 +1,12 @@
-import { describeInvalidCharacter, endOfComment, type Place } from '@synod/tla';
-import { hasInvalidBytes, invalidBytesError, maxSourceLineLength, withSourceLine } from '@synod/tla/internal';
+import { type Place } from '@synod/tla';
+import {
+  describeInvalidCharacter,
+  endOfComment,
+  hasInvalidBytes,
+  invalidBytesError,
+  maxSourceLineLength,
+  withSourceLine,
+} from '@synod/tla/internal';
 import { withRemedy } from '../diagnose/syntax.js';
 import { ParseError } from './errors.js';
 import { operators, spellingsIn } from './operators.js';

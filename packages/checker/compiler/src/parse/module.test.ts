@@ -1,6 +1,7 @@
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Definition, type Expression, parseModule, subexpressions } from '../index.js';
+import { type Definition, type Expression, parseModule } from '../index.js';
+import { subexpressions } from './syntax.js';
 
 const definitionOf = async (text: string): Promise<Definition> => {
   const module = await parseModule(`---- MODULE M ----\n${text}\n====\n`, 'M.tla');

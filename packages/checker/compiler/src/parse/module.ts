@@ -1,4 +1,5 @@
-import { counted, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { findMisalignedBullet } from '../diagnose/bullets.js';
 import { withRemedy } from '../diagnose/syntax.js';
 import { catchStackOverflow, errorAt } from './errors.js';

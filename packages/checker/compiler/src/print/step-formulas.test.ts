@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadSpec } from '../../test/support.js';
-import {
-  actionFormals,
-  loadModules,
-  type SpecificationNames,
-  type StepFormulas,
-  stepFormulas,
-} from '../index.js';
+import { loadModules, type SpecificationNames, type StepFormulas, stepFormulas } from '../index.js';
+import { actionFormals } from './step-formulas.js';
 
 async function formulasOf(
   units: string,

@@ -1,5 +1,6 @@
 // Turns the name of an INSTANCE into a property of the model, so that the cfg file need not list one.
-import { type Config, counted, InputError, type TlaValue } from '@synod/tla';
+import { type Config, InputError, type TlaValue } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import {
   type Application,
   type Expression,

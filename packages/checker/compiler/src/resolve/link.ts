@@ -1,4 +1,5 @@
-import { counted, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { getOrCompute } from '../cache.js';
 import { errorAt } from '../parse/errors.js';
 import {

@@ -1,4 +1,4 @@
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { forms } from '../diagnose/foreign.js';
 import { errorAt } from '../parse/errors.js';
 import { type Application, boundBy, type Expression, subexpressions } from '../parse/syntax.js';

@@ -1,4 +1,5 @@
-import { type Config, counted, InputError, type Place, type Substitution } from '@synod/tla';
+import { type Config, InputError, type Place, type Substitution } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { type Expression, type Module, type Parameter, startOf } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
 import { arityOf, type Constant, callOf, type Entity, newDefinition, newScope, type Scope } from './scope.js';

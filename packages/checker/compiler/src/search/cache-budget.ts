@@ -1,4 +1,4 @@
-import { isOutOfMemory } from '@synod/tla';
+import { isOutOfMemory } from '@synod/tla/internal';
 import type { Engine } from '../engine.js';
 import { nodeProcess } from '../platform.js';
 import { hasSharedKeys, reductionsOf, withReductionsOf } from './state-keys.js';

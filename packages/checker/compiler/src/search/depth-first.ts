@@ -1,4 +1,4 @@
-import { IntList } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { EvaluationError } from '@synod/tla';
 import { batchEntry } from './insert.js';
 import { type SearchEnd, StateSearch } from './state-search.js';

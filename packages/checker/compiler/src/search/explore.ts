@@ -1,4 +1,5 @@
-import { InputError, isOutOfMemory } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { isOutOfMemory } from '@synod/tla/internal';
 import { AdaptiveSearch } from '../deltas/adaptive-search.js';
 import { Bailout } from '../deltas/bailout.js';
 import { modelForDeltas } from '../deltas/eligibility.js';

@@ -1,4 +1,5 @@
-import { EvaluationError, isOutOfMemory } from '@synod/tla';
+import { EvaluationError } from '@synod/tla';
+import { isOutOfMemory } from '@synod/tla/internal';
 import { FailedAssertion } from '../builtins/tlc.js';
 import type { Engine } from '../engine.js';
 import type { CheckViolation, GoalReached } from './checks.js';

@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 
 /**
  * The parent of each state, for reconstructing counterexamples. A row is a state's index in the seen set. In

@@ -1,5 +1,5 @@
 // Applies the permutations of a SYMMETRY to bit-packed variables without decoding them.
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { PackedFunction, PackedSet, PackedVariable, StateLayout } from '../memo/state-layout.js';
 import { positionIn, valueOf } from '../values/intern-table.js';
 import type { GroupAction, ValuePermutation } from '../values/symmetry.js';

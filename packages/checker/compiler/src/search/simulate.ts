@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import type { Engine } from '../engine.js';
 import {
   collectWarnings,

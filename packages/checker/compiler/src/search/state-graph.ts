@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { Engine } from '../engine.js';
 import type { SeenSet } from './seen-set.js';
 

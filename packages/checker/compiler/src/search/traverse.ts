@@ -1,4 +1,4 @@
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import type { TlaValue } from '@synod/tla';
 import type { Engine } from '../engine.js';
 import { type Exclusion, forEachSuccessor } from './successors.js';

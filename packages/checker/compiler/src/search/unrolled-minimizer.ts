@@ -1,5 +1,5 @@
 // For a few permutations, straight-line code with constant shifts is several times faster than `createMinimizer`.
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import type { Engine } from '../engine.js';
 import type { PackedFunction } from '../memo/state-layout.js';
 import { compileFactory, unroll } from '../unroll.js';

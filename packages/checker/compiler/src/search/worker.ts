@@ -1,5 +1,5 @@
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { ensureCapacity, IntList } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec/internal';
 import { CacheBudget } from './cache-budget.js';
 import { selectChecks } from './checks.js';
 import { createExpander } from './expand.js';

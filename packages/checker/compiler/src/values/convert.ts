@@ -1,17 +1,5 @@
-import {
-  hashOfKey,
-  isTuple,
-  key,
-  mapping,
-  modelValue,
-  nameOf,
-  type RankedEntry,
-  rankedSetOf,
-  TlaFunction,
-  TlaSet,
-  type TlaValue,
-} from '@synod/tla';
-import { assertRecord } from '@synod/tla/internal';
+import { isTuple, key, mapping, modelValue, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { assertRecord, hashOfKey, type RankedEntry, rankedSetOf } from '@synod/tla/internal';
 import type { Span } from '../parse/syntax.js';
 import { fail, overflow, unknownSpan } from './errors.js';
 import {

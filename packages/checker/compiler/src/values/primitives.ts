@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import { EvaluationError, InputError } from '@synod/tla';
 import { withLimit } from '@synod/tla/internal';
 import { forms } from '../diagnose/foreign.js';

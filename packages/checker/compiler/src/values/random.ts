@@ -1,5 +1,5 @@
-import { randomNumbers } from '@synod/spec';
-import { hashOfKey } from '@synod/tla';
+import { randomNumbers } from '@synod/spec/internal';
+import { hashOfKey } from '@synod/tla/internal';
 import { getOrCompute } from '../cache.js';
 import { evaluationContext, withContext } from './context.js';
 import { formatValue } from './format.js';

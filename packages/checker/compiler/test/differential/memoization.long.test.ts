@@ -1,14 +1,8 @@
 import { EvaluationError, formatError, key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
-import {
-  type Behaviour,
-  compileModel,
-  type Engine,
-  exploreEngine,
-  loadModules,
-  withSearchEngine,
-} from '../../src/index.js';
+import { withSearchEngine } from '../../src/engine.js';
+import { type Behaviour, compileModel, type Engine, exploreEngine, loadModules } from '../../src/index.js';
 import { type Protocol, protocol } from './generate/protocol.js';
 
 /** A result, or the error with its location. */

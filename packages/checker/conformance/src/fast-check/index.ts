@@ -4,13 +4,7 @@
  * @packageDocumentation
  */
 
-export type {
-  Adapter,
-  Awaitable,
-  NativeAdapter,
-  NativeValuesAdapter,
-  StepCall,
-} from '@synod/model-testing/internal';
+export type { Adapter, NativeAdapter, NativeValuesAdapter, StepCall } from '@synod/model-testing/internal';
 // Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
 export type {} from '../index.js';
 export * from '../models.js';

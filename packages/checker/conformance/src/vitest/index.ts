@@ -19,13 +19,11 @@ import { toTranscribe } from './to-transcribe.js';
 import { type ConformOptions, toConformTo } from './trace-matchers.js';
 
 export type { Thresholds } from '@synod/model-testing/internal';
-export type { TraceValue } from '@synod/state-space/internal';
 export type { Json } from '@synod/tla';
-export type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 // Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
 export type {} from '../index.js';
 export * from '../models.js';
-export type { ConformOptions, TraceInput, TraceLine } from './trace-matchers.js';
+export type { ConformOptions, TraceInput } from './trace-matchers.js';
 
 /** The matchers that importing this module adds to `expect`. */
 export interface ConformanceMatchers {

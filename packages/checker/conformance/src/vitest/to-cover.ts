@@ -12,8 +12,8 @@ import {
   thresholdKinds,
 } from '@synod/model-testing/internal';
 import { type Model, type Vocabulary, withEvents } from '@synod/state-space/internal';
-import { InputError, thousands } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { InputError } from '@synod/tla';
+import { checkOptions, thousands } from '@synod/tla/internal';
 import {
   divergenceText,
   shorten,

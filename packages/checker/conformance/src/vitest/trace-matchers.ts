@@ -2,9 +2,9 @@ import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { printOnce, printUnchecked } from '@synod/model-testing/internal';
 import type { Model, TraceValue, Vocabulary } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
-import { formatError, InputError, thousands } from '@synod/tla';
-import { checkOptions, encodeNotedLine } from '@synod/tla/internal';
-import { readBytesSync } from '@synod/tla/node';
+import { formatError, InputError } from '@synod/tla';
+import { checkOptions, encodeNotedLine, thousands } from '@synod/tla/internal';
+import { readBytesSync } from '@synod/tla/node/internal';
 import {
   type CheckedTrace,
   checkTrace,

@@ -1,5 +1,5 @@
 // Random models over a visible `v` and a hidden `h`. A state is the number 3v + h.
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { expect, it } from 'vitest';
 import { assertEquivalent } from '../../src/assert-equivalent.js';
 import { outcome, writeModule } from './module.js';

@@ -1,5 +1,5 @@
 import type { Behaviour } from '@synod/compiler';
-import type { ExploredGraph } from '@synod/compiler/explore';
+import type { ExploredGraph } from '@synod/compiler/explore/internal';
 import { expect, it } from 'vitest';
 import { AtomCache, bindAtoms } from './atoms.js';
 

@@ -1,7 +1,7 @@
 import type { Behaviour } from '@synod/compiler';
-import type { ExploredGraph } from '@synod/compiler/explore';
+import type { ExploredGraph } from '@synod/compiler/explore/internal';
 import type { GraphAtoms } from '@synod/liveness';
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 
 /** Adapts the engine's predicates, which take encoded states, to the state numbers of a graph. */
 export function bindAtoms(atoms: Behaviour['atoms'], graph: ExploredGraph): GraphAtoms {

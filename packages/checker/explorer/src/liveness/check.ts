@@ -6,9 +6,10 @@ import {
   type ExploredGraph,
   type PathState,
   withTimeLimit,
-} from '@synod/compiler/explore';
+} from '@synod/compiler/explore/internal';
 import { evaluateOnLasso, type GraphAtoms, type Lasso, temporalChecker } from '@synod/liveness';
-import { EvaluationError, formatError, InputError, isOutOfMemory } from '@synod/tla';
+import { EvaluationError, formatError, InputError } from '@synod/tla';
+import { isOutOfMemory } from '@synod/tla/internal';
 import { bestEffort } from '../best-effort.js';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';

@@ -1,9 +1,9 @@
 // Looks for the fair behaviours without which a temporal property holds vacuously.
 import type { Behaviour, Temporal } from '@synod/compiler';
-import type { ExploredGraph } from '@synod/compiler/explore';
+import type { ExploredGraph } from '@synod/compiler/explore/internal';
 import { graphOfWalks } from '@synod/compiler/internal';
 import { type TemporalClaim, temporalChecker } from '@synod/liveness';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { bindAtoms } from './atoms.js';
 
 /** What the fair behaviours of a complete graph show. */

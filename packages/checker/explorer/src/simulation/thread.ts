@@ -5,7 +5,7 @@ import type {
   Engine,
   Simulation,
   SimulationOptions,
-} from '@synod/compiler/explore';
+} from '@synod/compiler/explore/internal';
 import { type Finding, type TlcValues, takeWalks, toFinding } from '@synod/compiler/internal';
 import type { LivenessResult } from '../liveness/check.js';
 

@@ -5,9 +5,9 @@ import {
   type Simulation,
   type SimulationOptions,
   withTimeLimit,
-} from '@synod/compiler/explore';
+} from '@synod/compiler/explore/internal';
 import { replay, type TlcValues, type Turn, wideRandom } from '@synod/compiler/internal';
-import { isOutOfMemory } from '@synod/tla';
+import { isOutOfMemory } from '@synod/tla/internal';
 import type { LivenessResult } from '../liveness/check.js';
 import { type Counts, runTask, type Summary, type Task, type ThreadResult } from './thread.js';
 import { runInWorker } from './workers.js';

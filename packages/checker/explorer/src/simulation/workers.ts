@@ -1,4 +1,4 @@
-import type { ModelPrograms } from '@synod/compiler/explore';
+import type { ModelPrograms } from '@synod/compiler/explore/internal';
 import { InputError } from '@synod/tla';
 import type { Counts, Summary, Task } from './thread.js';
 

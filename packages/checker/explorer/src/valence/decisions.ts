@@ -1,5 +1,5 @@
 // Valence analysis (as in FLP): a set of decided values, or decisions, is represented as a bit mask.
-import { maxDecisions } from '@synod/liveness';
+import { maxDecisions } from '@synod/liveness/internal';
 import { InputError, parseValue, TlaSet } from '@synod/tla';
 
 /**

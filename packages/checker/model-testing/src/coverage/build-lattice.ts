@@ -1,4 +1,5 @@
-import { IntList, type StateGraph } from '@synod/spec';
+import type { StateGraph } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import {
   type ExtendedSpace,
   getOrCreate,

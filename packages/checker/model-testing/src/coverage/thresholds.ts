@@ -1,5 +1,5 @@
-import { InputError, thousands } from '@synod/tla';
-import { checkOptions, type OptionKinds, type OptionRule } from '@synod/tla/internal';
+import { InputError } from '@synod/tla';
+import { checkOptions, type OptionKinds, type OptionRule, thousands } from '@synod/tla/internal';
 import type { CoverageCount, CoverageReport } from './report.js';
 
 /**

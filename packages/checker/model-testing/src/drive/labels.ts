@@ -1,4 +1,5 @@
-import { type Label, labelKey } from '@synod/spec';
+import type { Label } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import {
   type ExtendedSpace,
   getOrCreate,

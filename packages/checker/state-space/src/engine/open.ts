@@ -1,6 +1,11 @@
 import { basename } from 'node:path';
-import { loadEngine, type Modules, type OperatorRequest, parseModule } from '@synod/compiler';
-import { librariesOf, type SpecificationOptions } from '@synod/compiler/internal';
+import { type Modules, parseModule } from '@synod/compiler';
+import {
+  librariesOf,
+  loadEngine,
+  type OperatorRequest,
+  type SpecificationOptions,
+} from '@synod/compiler/internal';
 import { loadSpecification, modelConfig, withStarterConfig } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';

@@ -1,6 +1,7 @@
 import type { Engine } from '@synod/compiler';
 import { type EngineStates, traverseStateSpace } from '@synod/compiler/internal';
-import { IntList, type Label, type StateGraph } from '@synod/spec';
+import type { Label, StateGraph } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { InputError } from '@synod/tla';
 
 /** Options for exploring a compiled specification. */

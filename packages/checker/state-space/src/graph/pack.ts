@@ -1,4 +1,5 @@
-import { type StateGraph, TupleTable } from '@synod/spec';
+import type { StateGraph } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import { key, parseValue, type TlaValue } from '@synod/tla';
 
 // Converts state graphs to plain data, which can be cached in a file or sent to another thread.

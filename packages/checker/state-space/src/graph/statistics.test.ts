@@ -1,4 +1,5 @@
-import { countComponents, GraphBuilder, type StateGraph } from '@synod/spec';
+import { GraphBuilder, type StateGraph } from '@synod/spec';
+import { countComponents } from '@synod/spec/internal';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fixtureText, read, readFixture } from '../../test/graph-files.js';

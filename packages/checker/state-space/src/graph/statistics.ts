@@ -1,4 +1,5 @@
-import { countComponents, type StateGraph } from '@synod/spec';
+import type { StateGraph } from '@synod/spec';
+import { countComponents } from '@synod/spec/internal';
 import { key, type TlaValue } from '@synod/tla';
 import type { ExportedGraph } from './exported-graph.js';
 import { type Numbering, numberStates } from './numbering.js';

@@ -1,7 +1,7 @@
 // Decides whether a model's `space` is its complete state graph, or is explored on demand.
 import type { StateGraph } from '@synod/spec';
-import { InputError, thousands } from '@synod/tla';
-import { limitOf } from '@synod/tla/internal';
+import { InputError } from '@synod/tla';
+import { limitOf, thousands } from '@synod/tla/internal';
 import { once } from '../memoize.js';
 import { findGrowth } from '../space/growth.js';
 import type { ExtendedSpace, StateSpace } from '../space/state-space.js';

@@ -1,5 +1,5 @@
 // The analysis of a module's events, and the option `events` as messages print it.
-import { type Lowered, lower, type Modules } from '@synod/compiler';
+import type { Lowered, Modules } from '@synod/compiler';
 import {
   type Call,
   type CallPath,
@@ -8,6 +8,7 @@ import {
   type DroppedGuards,
   droppedGuards,
   eventsOption,
+  lower,
   type Naming,
   namedSets,
   otherNames,

@@ -1,8 +1,8 @@
 import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Config, decodeText, parseConfig } from '@synod/tla';
-import { readBytesSync } from '@synod/tla/node';
-import { openInput } from '@synod/tla/node/internal';
+import { type Config, parseConfig } from '@synod/tla';
+import { decodeText } from '@synod/tla/internal';
+import { openInput, readBytesSync } from '@synod/tla/node/internal';
 
 export { standardInput } from '@synod/tla/node/internal';
 

@@ -1,5 +1,5 @@
-import { loadEngine, type Modules } from '@synod/compiler';
-import { type CallPath, type EngineHeap, heapOf, syntaxWarnings } from '@synod/compiler/internal';
+import type { Modules } from '@synod/compiler';
+import { type CallPath, type EngineHeap, heapOf, loadEngine, syntaxWarnings } from '@synod/compiler/internal';
 import { type Constants, explore, instantiate, type Label, type Specification } from '@synod/spec';
 import { type Config, EvaluationError, InputError, key, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';

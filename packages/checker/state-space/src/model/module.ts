@@ -4,12 +4,11 @@ import {
   type Evaluator,
   evaluator,
   type Lowered,
-  lower,
   type Modules,
   type StepFormulas,
   stepFormulas,
 } from '@synod/compiler';
-import { type ConfigWithEvents, compileLowered, withEventLabels } from '@synod/compiler/internal';
+import { type ConfigWithEvents, compileLowered, lower, withEventLabels } from '@synod/compiler/internal';
 import type { Constants } from '@synod/spec';
 import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { withRelativePath } from '../conjunct.js';

@@ -5,11 +5,10 @@ import {
   type Chunks,
   type Config,
   InputError,
-  isComplete,
   outcomeReader,
   type TlcOutcome,
 } from '@synod/tla';
-import { byteBlocks, checkOptions, decodeLossy } from '@synod/tla/internal';
+import { byteBlocks, checkOptions, decodeLossy, isComplete } from '@synod/tla/internal';
 import { readBytes } from '@synod/tla/node';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { packGraph, unpackGraph } from '../graph/pack.js';

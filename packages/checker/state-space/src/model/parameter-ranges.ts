@@ -1,6 +1,13 @@
-import { type Lowered, lower } from '@synod/compiler';
-import { eventRanges, maxTuples, type ParameterRange, withEventLabels } from '@synod/compiler/internal';
-import { type Action, type Label, labelKey } from '@synod/spec';
+import type { Lowered } from '@synod/compiler';
+import {
+  eventRanges,
+  lower,
+  maxTuples,
+  type ParameterRange,
+  withEventLabels,
+} from '@synod/compiler/internal';
+import type { Action, Label } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { EvaluationError, InputError, product } from '@synod/tla';
 import { stepGraphOf } from '../engine/state-graph.js';
 import type { LabelledStates, NextLabels } from '../space/state-space.js';

@@ -1,5 +1,5 @@
 // After a failure, finds out whether the program knows the model's steps by other names or with more parameters.
-import { type CompileOptions, type Lowered, withSearchEngine } from '@synod/compiler';
+import type { CompileOptions, Lowered } from '@synod/compiler';
 import {
   type Call,
   type CallPath,
@@ -8,8 +8,10 @@ import {
   eventsOption,
   type Naming,
   withCallPathLabels,
+  withSearchEngine,
 } from '@synod/compiler/internal';
-import { type Label, labelKey, type StateGraph } from '@synod/spec';
+import type { Label, StateGraph } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { SynodError, type TlaValue } from '@synod/tla';
 import { stepGraphOf } from '../engine/state-graph.js';
 import type { SpaceChecks } from '../space/state-space.js';

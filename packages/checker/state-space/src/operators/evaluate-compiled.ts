@@ -1,6 +1,6 @@
 import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
 import type { EngineStates } from '@synod/compiler/internal';
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { memoize } from '../memoize.js';
 import type { OpenedEngine } from '../model/module.js';

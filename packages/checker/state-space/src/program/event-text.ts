@@ -1,6 +1,6 @@
 // Prints events and other values of a program in JavaScript syntax.
 import { inspect } from 'node:util';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { NativeEvent } from '../value-layout.js';
 
 export function inOneLine(value: unknown): string {

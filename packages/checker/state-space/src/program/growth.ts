@@ -1,5 +1,5 @@
 // Names the field that keeps a program's state space from ending.
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { inOneLine } from './event-text.js';
 import { kindOf } from './object-contents.js';
 import type { ProgramStates } from './program-states.js';

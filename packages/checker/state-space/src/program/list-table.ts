@@ -1,4 +1,4 @@
-import { ensureCapacity, IntList } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec/internal';
 
 /** Like `TupleTable`, for lists of 32-bit integers of any length: interns them, and numbers them in insertion order. */
 export class ListTable {

@@ -1,5 +1,5 @@
 // The states that a breadth-first search of a program has found. How a state is reached and expanded is up to the caller.
-import { ensureCapacity, IntList } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec/internal';
 import { getOrCreate } from '../memoize.js';
 import type { Identity } from './state-interner.js';
 

@@ -1,5 +1,5 @@
 // Numbers arbitrary JavaScript values, so that a search can tell which states it has seen.
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec/internal';
 import { ListTable } from './list-table.js';
 import {
   type Contents,

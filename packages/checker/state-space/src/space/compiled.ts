@@ -1,10 +1,4 @@
-import {
-  type Engine,
-  type Lowered,
-  type QueryDiagnostics,
-  type SuccessorQuery,
-  withSuccessorQuery,
-} from '@synod/compiler';
+import type { Engine, Lowered } from '@synod/compiler';
 import {
   type EngineStates,
   engineStates,
@@ -12,6 +6,9 @@ import {
   heapOf,
   InPlaceEngine,
   libraryCallsTo,
+  type QueryDiagnostics,
+  type SuccessorQuery,
+  withSuccessorQuery,
 } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';

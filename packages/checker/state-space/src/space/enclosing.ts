@@ -1,6 +1,11 @@
 // A graph gives each transition one label, but an event may name any definition on the step's call path.
-import { type Engine, withSuccessorQuery } from '@synod/compiler';
-import { type CallPath, type EngineStates, forEachSuccessor } from '@synod/compiler/internal';
+import type { Engine } from '@synod/compiler';
+import {
+  type CallPath,
+  type EngineStates,
+  forEachSuccessor,
+  withSuccessorQuery,
+} from '@synod/compiler/internal';
 import { getOrCreate, once } from '../memoize.js';
 import { matchesQuery } from './query.js';
 import type { ExtendedSpace, SpaceStep, StateSpace } from './state-space.js';

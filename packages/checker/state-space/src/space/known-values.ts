@@ -1,4 +1,4 @@
-import type { KnownValue, SuccessorQuery } from '@synod/compiler';
+import type { KnownValue, SuccessorQuery } from '@synod/compiler/internal';
 import { isTuple, key, mapping, nameOf, TlaSet, type TlaValue } from '@synod/tla';
 import { hasArrays } from './array-starts.js';
 import { countAmbiguous, interpretations, zeroBasedVariants } from './interpretations.js';

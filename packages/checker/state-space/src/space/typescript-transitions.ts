@@ -1,5 +1,6 @@
 // Evaluates the actions of a TypeScript specification, for the arguments that a query allows.
-import { type Action, type Label, labelKey, type TransitionSystem } from '@synod/spec';
+import type { Action, Label, TransitionSystem } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { product, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../memoize.js';
 import { matches, type Pattern, traceKey } from './pattern.js';

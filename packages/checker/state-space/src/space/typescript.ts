@@ -1,5 +1,6 @@
 import { type TransitionSystem } from '@synod/spec';
-import { equal, hashOfKey, InputError, key, parseConfig, TlaSet, type TlaValue } from '@synod/tla';
+import { equal, InputError, key, parseConfig, TlaSet, type TlaValue } from '@synod/tla';
+import { hashOfKey } from '@synod/tla/internal';
 import { getOrCreate } from '../memoize.js';
 import { entriesOf } from './pattern.js';
 import type { ExtendedSpace, SpaceChecks, StateInvariant, StateSpace } from './state-space.js';

@@ -1,4 +1,4 @@
-import { withTimeLimit } from '@synod/compiler/explore';
+import { withTimeLimit } from '@synod/compiler/explore/internal';
 import { partsReadBy, type ViolatingBehaviour, ViolationExplainer } from '@synod/compiler/internal';
 import { equal } from '@synod/tla';
 import { type Conjunct, shownConjuncts, withRelativePath } from '../conjunct.js';

@@ -3,7 +3,6 @@ import { failure, fixture } from '../../test/fixture.js';
 import {
   assertExactExport,
   type Config,
-  configValue,
   formatError,
   InputError,
   key,
@@ -11,6 +10,7 @@ import {
   set,
   type TlaValue,
 } from '../index.js';
+import { configValue } from './constants.js';
 
 const constants = (config: Config): Record<string, string> =>
   Object.fromEntries(Object.entries(config.constants).map(([name, value]) => [name, key(value)]));

@@ -2,8 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
-import { findModules } from './find-modules.js';
-import { readModuleText } from './index.js';
+import { findModules, readModuleText } from './find-modules.js';
 
 /** A zip archive with a comment. modules/Shop.tla is deflated; Json.tla and tlc2/overrides/Json.class are stored. */
 const jar = [

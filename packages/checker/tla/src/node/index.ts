@@ -4,11 +4,16 @@
  * @packageDocumentation
  */
 
-export { utf8Bytes } from '../text/chunks.js';
-
-export * from './export/manifest.js';
+export type {
+  ExportedFormal,
+  ExportedOperator,
+  ExportFile,
+  FileDigest,
+  Manifest,
+  SearchStatistics,
+  StepLabel,
+  TlcOrigin,
+} from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
-export { type FindModule, findModules, type ModuleFile, readModuleText, specFile } from './find-modules.js';
 export { readBytes } from './input.js';
 export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './job-pool.js';
-export { readBytesSync, readText, readTextSync } from './read-file.js';

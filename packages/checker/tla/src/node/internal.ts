@@ -4,7 +4,17 @@
  * @packageDocumentation
  */
 
+export { utf8Bytes } from '../text/chunks.js';
 export { matchesSourceHash } from './export/line-endings.js';
-export { bundledFile } from './find-modules.js';
+export {
+  type ActionInstance,
+  exportFiles,
+  manifestFile,
+  manifestText,
+  parseManifest,
+  readManifest,
+} from './export/manifest.js';
+export { bundledFile, findModules, readModuleText, specFile } from './find-modules.js';
 export { type Input, openInput, readInputText, standardInput, streamInput } from './input.js';
+export { readBytesSync, readText, readTextSync } from './read-file.js';
 export { readArchive } from './zip.js';

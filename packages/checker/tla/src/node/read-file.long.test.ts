@@ -5,7 +5,8 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
 import { failure, fixture } from '../../test/fixture.js';
 import { InputError } from '../index.js';
-import { readBytes, readBytesSync } from './index.js';
+import { readBytes } from './index.js';
+import { readBytesSync } from './read-file.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-tla-'));
 afterAll(() => rmSync(dir, { recursive: true }));

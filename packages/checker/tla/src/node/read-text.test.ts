@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
 import { failure } from '../../test/fixture.js';
-import { decodeText } from '../index.js';
-import { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './index.js';
+import { utf8Bytes } from '../text/chunks.js';
+import { decodeText } from '../text/encoding.js';
+import { readBytes } from './index.js';
+import { readBytesSync, readText, readTextSync } from './read-file.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-text-'));
 afterAll(() => rmSync(dir, { recursive: true }));

@@ -2,16 +2,8 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { value } from '../../test/arbitrary.js';
 import { failure } from '../../test/fixture.js';
-import {
-  formatError,
-  InputError,
-  key,
-  type Place,
-  readPrinted,
-  readPrintedBytes,
-  splitTuple,
-  tupleReader,
-} from '../index.js';
+import { formatError, InputError, key, type Place, readPrinted, splitTuple, tupleReader } from '../index.js';
+import { readPrintedBytes } from './printed.js';
 
 describe('readPrinted', () => {
   const lines = '<<"S", <<{}, 1>>, TRUE>>\n\n<<"S", <<{a}, 2>>, FALSE>>\r\n1..2';

@@ -2,7 +2,8 @@ import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { text, value } from '../../test/arbitrary.js';
-import { compareByKey, equal, key, mapping, modelValue, parseValue, set, type TlaValue } from '../index.js';
+import { equal, key, mapping, modelValue, parseValue, set, type TlaValue } from '../index.js';
+import { compareByKey } from './value.js';
 
 function sorted(values: TlaValue[]): string[] {
   return values.toSorted((a, b) => compareByKey(a, key(a), b, key(b))).map(key);

@@ -1,4 +1,4 @@
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 
 export interface DeduplicatorOptions {
   /** A state is closed (its transitions are emitted) after at least this many input lines without a transition from it. */

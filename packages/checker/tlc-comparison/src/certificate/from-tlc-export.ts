@@ -1,4 +1,4 @@
-import { IntList, labelKey } from '@synod/spec';
+import { IntList, labelKey } from '@synod/spec/internal';
 import { createLabelReader } from '@synod/state-space/internal';
 import type { TlcExportSource } from '@synod/state-space/node/internal';
 import { type Chunks, key, readDotValues } from '@synod/tla';

@@ -21,7 +21,8 @@ import {
   modelSettings,
   pathOf,
 } from '@synod/state-space/node/internal';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { exploredChecklist, graphComparison } from '../checklist.js';
 import type { Divergence } from '../divergence.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';

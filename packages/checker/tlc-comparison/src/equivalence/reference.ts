@@ -1,11 +1,13 @@
 // The model that a program is compared with: its state graph, its own checks, and the events to send.
 
-import { type Engine, lower, withSearchEngine } from '@synod/compiler';
+import type { Engine } from '@synod/compiler';
 import {
   type ConfigWithEvents,
   compileLowered,
   forEachSuccessor,
+  lower,
   withEventLabels,
+  withSearchEngine,
 } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import {

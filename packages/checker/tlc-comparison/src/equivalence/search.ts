@@ -1,5 +1,5 @@
 // Explores a program's own state graph breadth first, by sending every event in every state.
-import { IntList } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { type AssertionFailure, type NativeEvent, withEvents } from '@synod/state-space/internal';
 import { eventLines, type Identity, ProgramStates } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';

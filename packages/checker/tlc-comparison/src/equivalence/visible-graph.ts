@@ -1,5 +1,6 @@
 // The graph of a model as a program without some of its variables can follow it.
-import { GraphBuilder, IntList, type StateGraph } from '@synod/spec';
+import { GraphBuilder, type StateGraph } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { didYouMean, getOrCreate } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';

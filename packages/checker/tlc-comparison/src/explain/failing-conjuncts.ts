@@ -1,5 +1,5 @@
 import { type Evaluator, evaluator, type Modules } from '@synod/compiler';
-import { withTimeLimit } from '@synod/compiler/explore';
+import { withTimeLimit } from '@synod/compiler/explore/internal';
 import { type Failure, ViolationExplainer } from '@synod/compiler/internal';
 import type { Constants, Specification, Vocabulary } from '@synod/spec';
 import {

@@ -1,6 +1,6 @@
 import type { Conjunct, StateValues } from '@synod/state-space/internal';
 import { type Colours, changesText, conjunctText, stateText } from '@synod/state-space/text/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { Divergence, Path, Side, Sides } from '../divergence.js';
 import { deadlockFreedom } from '../violation-names.js';
 

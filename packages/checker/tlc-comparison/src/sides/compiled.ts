@@ -1,10 +1,5 @@
-import {
-  type OperatorRequest as AskedOperator,
-  type Engine,
-  type EngineOperator,
-  type StatePredicate,
-  withSearchEngine,
-} from '@synod/compiler';
+import type { Engine, EngineOperator, StatePredicate } from '@synod/compiler';
+import { type OperatorRequest as AskedOperator, withSearchEngine } from '@synod/compiler/internal';
 import { shortestPaths } from '@synod/spec';
 import {
   compiledColumns,

@@ -1,7 +1,8 @@
 import type { StateGraph } from '@synod/spec';
 import { type OperatorTable, operatorTable, readDotGraph, type Signature } from '@synod/state-space/internal';
 import type { TlcExportSource } from '@synod/state-space/node/internal';
-import { InputError, key, parseValue, readPrintedBytes, type ValueInterner } from '@synod/tla';
+import { InputError, key, parseValue } from '@synod/tla';
+import { readPrintedBytes, type ValueInterner } from '@synod/tla/internal';
 import { type KnownStates, StateLineParser } from './tlc-state-lines.js';
 
 /** TLC's results: the state graph, and the value of each operator in each state. */

@@ -1,4 +1,5 @@
-import { InputError, parseValue, type ValueInterner } from '@synod/tla';
+import { InputError, parseValue } from '@synod/tla';
+import type { ValueInterner } from '@synod/tla/internal';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { StateLineParser } from './tlc-state-lines.js';

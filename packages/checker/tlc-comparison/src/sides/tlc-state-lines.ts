@@ -1,4 +1,5 @@
-import { InputError, PrintedColumn, type TlaValue, type ValueInterner } from '@synod/tla';
+import { InputError, type TlaValue } from '@synod/tla';
+import { PrintedColumn, type ValueInterner } from '@synod/tla/internal';
 
 /** The states of TLC's state graph. A state is a tuple of components: one value ID per variable. */
 export interface KnownStates {

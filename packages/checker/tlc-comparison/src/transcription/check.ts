@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Checklist, Conclusion } from '@synod/checklist/internal';
-import { type EngineOperator, withSearchEngine } from '@synod/compiler';
-import { syntaxWarnings } from '@synod/compiler/internal';
+import type { EngineOperator } from '@synod/compiler';
+import { syntaxWarnings, withSearchEngine } from '@synod/compiler/internal';
 import type { Specification, StateGraph, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
 import { type FileReference, openSpecification, pathOf } from '@synod/state-space/node/internal';

@@ -1,13 +1,6 @@
 import type { Check } from '@synod/checklist/internal';
-import {
-  type Definition,
-  type EngineOperator,
-  type Expression,
-  type Lowered,
-  type Modules,
-  type OperatorRequest,
-  subexpressions,
-} from '@synod/compiler';
+import type { Definition, EngineOperator, Expression, Lowered, Modules } from '@synod/compiler';
+import { type OperatorRequest, subexpressions } from '@synod/compiler/internal';
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import {
   extendedModules,

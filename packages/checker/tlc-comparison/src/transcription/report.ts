@@ -9,8 +9,8 @@ import {
 import type { TransitionSystem } from '@synod/spec';
 import { noColours } from '@synod/state-space/internal';
 import type { FileReference } from '@synod/state-space/node/internal';
-import { thousands } from '@synod/tla';
 import type { OptionKinds } from '@synod/tla/internal';
+import { thousands } from '@synod/tla/internal';
 import type { TlcComparison, Verdict } from '../compare-with-tlc.js';
 import {
   differenceText,

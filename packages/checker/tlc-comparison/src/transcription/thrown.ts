@@ -1,12 +1,6 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import {
-  type Action,
-  explore,
-  labelKey,
-  type StateGraph,
-  shortestPaths,
-  type TransitionSystem,
-} from '@synod/spec';
+import { type Action, explore, type StateGraph, shortestPaths, type TransitionSystem } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { stateValues } from '@synod/state-space/internal';
 import { product, type TlaValue } from '@synod/tla';
 import { graphComparison } from '../checklist.js';

@@ -1,16 +1,10 @@
 import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
-import { InputError, isComplete, outcomeReader, SynodError, type TlcOutcome } from '@synod/tla';
-import { nonAsciiGuard } from '@synod/tla/internal';
-import {
-  exportFiles,
-  type FileDigest,
-  type Manifest,
-  manifestFile,
-  manifestText,
-  type SearchStatistics,
-} from '@synod/tla/node';
+import { InputError, outcomeReader, SynodError, type TlcOutcome } from '@synod/tla';
+import { isComplete, nonAsciiGuard } from '@synod/tla/internal';
+import type { FileDigest, Manifest, SearchStatistics } from '@synod/tla/node';
+import { exportFiles, manifestFile, manifestText } from '@synod/tla/node/internal';
 import type { Tlc } from '../find.js';
 import { type SourceFile, sourcesOf } from '../model-sources.js';
 import { exitMeaning, isViolation, javaOptions, mainClass, runTlcWithSignal } from '../run.js';

@@ -1,4 +1,5 @@
-import type { ActionInstance, ExportedOperator, SearchStatistics } from '@synod/tla/node';
+import type { ExportedOperator, SearchStatistics } from '@synod/tla/node';
+import type { ActionInstance } from '@synod/tla/node/internal';
 
 /** Describes what to export. All names and parameters are TLA+ text. */
 export interface ExportPlan {

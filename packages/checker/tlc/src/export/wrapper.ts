@@ -1,7 +1,6 @@
 import {
   assertExactExport,
   type Config,
-  configValue,
   InputError,
   isTuple,
   key,
@@ -10,7 +9,9 @@ import {
   TlaSet,
   type TlaValue,
 } from '@synod/tla';
-import type { ActionInstance, ExportedOperator, StepLabel } from '@synod/tla/node';
+import { configValue } from '@synod/tla/internal';
+import type { ExportedOperator, StepLabel } from '@synod/tla/node';
+import type { ActionInstance } from '@synod/tla/node/internal';
 import type { SourceFile } from '../model-sources.js';
 import { identifiers } from '../spec-text.js';
 import type { ExportPlan } from './plan.js';

@@ -1,5 +1,6 @@
 // Reads the output of one search, local or distributed, and decides whether it covered every state.
-import { isComplete, type LineReader, outcomeReader, type TlcMessage } from '@synod/tla';
+import { outcomeReader, type TlcMessage } from '@synod/tla';
+import { isComplete, type LineReader } from '@synod/tla/internal';
 import { exitMeaning } from '../run.js';
 
 /** The latest statistics that TLC printed. */

@@ -6,7 +6,8 @@ import {
   renewalOf,
   type StateSpace,
 } from '@synod/state-space/internal';
-import { EvaluationError, InputError, thousands } from '@synod/tla';
+import { EvaluationError, InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { nextEvents } from '../order.js';
 import type { Run } from '../run/run.js';
 import type { SearchProgress } from '../search/partial/partial-order-successors.js';

@@ -1,6 +1,7 @@
 import { didYouMean } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
-import { type Json, parseJson } from '@synod/tla';
+import type { Json } from '@synod/tla';
+import { parseJson } from '@synod/tla/internal';
 import { zod } from '#libraries';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';

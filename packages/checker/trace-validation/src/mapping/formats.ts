@@ -1,5 +1,6 @@
 import { didYouMean } from '@synod/state-space/core/internal';
-import { type Json, JsonScanner } from '@synod/tla';
+import type { Json } from '@synod/tla';
+import { JsonScanner } from '@synod/tla/internal';
 import { describeValue } from '../read/field-errors.js';
 import { looksLikeJson, tryParse } from '../read/json-values.js';
 import { withoutColours } from './characters.js';

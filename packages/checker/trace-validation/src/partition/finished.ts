@@ -1,6 +1,6 @@
 import { getOrCreate, limitError, renewalOf } from '@synod/state-space/core/internal';
 import type { Model } from '@synod/state-space/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type TraceValidator, validateAgainstSpace } from '../run/report-run.js';
 import type { TraceEvent } from '../trace.js';
 import { FinishedKeys } from './finished-keys.js';

@@ -9,7 +9,8 @@ import {
   type TraceHeader,
   type Vocabulary,
 } from '@synod/state-space/internal';
-import { formatError, InputError, thousands } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type AuditRequest, auditWork } from '../causal/audit.js';
 import { lineOrderReason } from '../line-order.js';
 import { inBatches } from '../read/batches.js';

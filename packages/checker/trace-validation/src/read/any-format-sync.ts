@@ -1,6 +1,5 @@
 import { lookaheadLength } from '@synod/state-space/core/internal';
-import { decodeText } from '@synod/tla';
-import { encodeText, validText } from '@synod/tla/internal';
+import { decodeText, encodeText, validText } from '@synod/tla/internal';
 import type { Trace } from '../trace.js';
 import { detectFormat } from './any-format.js';
 import { readItf, readTlcTrace } from './checker-traces.js';

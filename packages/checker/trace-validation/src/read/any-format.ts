@@ -1,6 +1,6 @@
 import { lookAhead } from '@synod/state-space/core/internal';
-import { type Chunks, decodeText, InputError, type Place } from '@synod/tla';
-import { concatBytes, encodeText, validText } from '@synod/tla/internal';
+import { type Chunks, InputError, type Place } from '@synod/tla';
+import { concatBytes, decodeText, encodeText, validText } from '@synod/tla/internal';
 import type { Trace } from '../trace.js';
 import { readTrace } from './parser.js';
 import { members } from './scan-json.js';

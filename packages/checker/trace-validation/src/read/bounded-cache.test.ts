@@ -1,4 +1,4 @@
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { expect, it } from 'vitest';
 import { BoundedCache, entryOverhead } from './bounded-cache.js';
 

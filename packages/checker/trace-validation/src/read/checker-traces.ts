@@ -1,7 +1,6 @@
 import { type Pattern, typedPattern } from '@synod/state-space/core/internal';
 import type { Observation, TraceHeader } from '@synod/state-space/internal';
 import {
-  findJsonSyntaxError,
   InputError,
   type Json,
   type Place,
@@ -9,6 +8,7 @@ import {
   type TlaValue,
   type TraceStep,
 } from '@synod/tla';
+import { findJsonSyntaxError } from '@synod/tla/internal';
 import type * as z from 'zod';
 import { zod } from '#libraries';
 import { readCompleteValue } from '../pattern/read.js';

@@ -1,5 +1,6 @@
 import { isArray } from '@synod/state-space/core/internal';
-import { findJsonSyntaxError, type Json, JsonScanner, type Place } from '@synod/tla';
+import type { Json, Place } from '@synod/tla';
+import { findJsonSyntaxError, JsonScanner } from '@synod/tla/internal';
 import { parseExactly } from './exact-numbers.js';
 import type { ResolveRepeat } from './repeated-keys.js';
 import type { Line } from './split-lines.js';

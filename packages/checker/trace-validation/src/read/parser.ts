@@ -1,4 +1,4 @@
-import { IntList } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';

@@ -1,4 +1,4 @@
-import { JsonScanner } from '@synod/tla';
+import { JsonScanner } from '@synod/tla/internal';
 
 // Locates the parts of a JSON text without parsing it. It is used to inspect a file's prefix, and to find line
 // numbers in text that has already been parsed.

@@ -2,8 +2,9 @@ import { type BigIntStats, fstatSync, readdirSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { describeFileError, InputError } from '@synod/tla';
-import { utf8Bytes } from '@synod/tla/node';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
+import { utf8Bytes } from '@synod/tla/node/internal';
 import { byLabel, hasGap, isArchive, type LogPart, laterParts, logPartOf } from './rotation.js';
 import { RotationMarker } from './split-lines.js';
 

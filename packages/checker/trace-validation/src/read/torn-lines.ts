@@ -1,4 +1,4 @@
-import { findJsonSyntaxError, JsonScanner } from '@synod/tla';
+import { findJsonSyntaxError, JsonScanner } from '@synod/tla/internal';
 
 const eventStart = /\{\s*"(?:action|params|process|seq|clock|start|end|meta)"/g;
 const kitActions = new Set(['Request', 'Promise', 'PromiseAll', 'Propose', 'Accept', 'Decide', 'Configure']);

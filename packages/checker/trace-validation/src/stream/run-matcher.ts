@@ -6,7 +6,8 @@ import {
   onDemandOf,
   type Vocabulary,
 } from '@synod/state-space/internal';
-import { InputError, type Place, thousands } from '@synod/tla';
+import { InputError, type Place } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { isTruncated } from '../coarse-times.js';
 import { traceOf } from '../events.js';
 import { LineOrderChecker } from '../line-order.js';

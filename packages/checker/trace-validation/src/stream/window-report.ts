@@ -1,5 +1,6 @@
 import { onDemandOf } from '@synod/state-space/internal';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { traceOf } from '../events.js';
 import { explainViolation } from '../explain/violation.js';
 import { concludeTrace } from '../report/conclude-trace.js';

@@ -1,5 +1,5 @@
 import { type Colours, noColours } from '@synod/state-space/text/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { Doubt } from '../report/doubts.js';
 import type { CausalReport, EventReport, TraceReport } from '../report/report.js';
 import { eventText, firstMismatch, headline, placeText } from './headline.js';

@@ -1,5 +1,5 @@
 import { type Colours, noColours } from '@synod/state-space/text/internal';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import type {
   DivergenceReport,
   InvariantReport,

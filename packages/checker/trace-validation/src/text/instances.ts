@@ -1,4 +1,4 @@
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import type { InstanceKey, InstanceReport, InstancesReport, TraceReport } from '../report/report.js';
 import { shorten } from './layout.js';
 

@@ -1,5 +1,5 @@
 import type { Colours } from '@synod/state-space/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { DivergenceReport, EventReport, PrefixReport } from '../report/report.js';
 import { loggedStateText, shortFileNames } from './event-list.js';
 import { columns, shorten } from './layout.js';

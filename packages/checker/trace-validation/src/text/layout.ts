@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 
 /** The report width in columns, chosen to fit a CI log viewer. */
 export const columns = 100;

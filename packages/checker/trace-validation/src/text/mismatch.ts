@@ -1,6 +1,6 @@
 import type { Difference } from '@synod/state-space/core/internal';
 import type { Colours } from '@synod/state-space/text/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { MismatchReport, NearestReport } from '../report/report.js';
 import { conjunctsText, maxTextLength } from './failure.js';
 import { mismatchLabels } from './headline.js';

@@ -1,4 +1,4 @@
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import type { RecordCounts } from '../report/record-counts.js';
 
 /** Formats `9 records: 6 events, 2 ignored, 1 unreadable; 1 rule never applied`. */

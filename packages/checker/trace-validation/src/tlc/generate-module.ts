@@ -1,6 +1,7 @@
 import type { StepFormulas } from '@synod/compiler';
 import { entriesOf } from '@synod/state-space/core/internal';
-import { type Config, configValue, InputError, nameOf, parseValue, TlaSet, type TlaValue } from '@synod/tla';
+import { type Config, InputError, nameOf, parseValue, TlaSet, type TlaValue } from '@synod/tla';
+import { configValue } from '@synod/tla/internal';
 import { type EventOrder, refuseCausal } from '../order.js';
 import type { Trace } from '../trace.js';
 import {

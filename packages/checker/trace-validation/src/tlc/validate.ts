@@ -3,16 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { hasArrays } from '@synod/state-space/core/internal';
-import {
-  InputError,
-  isComplete,
-  outcomeReader,
-  type Place,
-  SynodError,
-  type TlaValue,
-  tupleReader,
-} from '@synod/tla';
-import { nonAsciiGuard } from '@synod/tla/internal';
+import { InputError, outcomeReader, type Place, SynodError, type TlaValue, tupleReader } from '@synod/tla';
+import { isComplete, nonAsciiGuard } from '@synod/tla/internal';
 import { orderEvents, refuseCausal } from '../order.js';
 import { exactTrace, wildcardWarning } from '../pattern/empty-objects.js';
 import type { InvariantReport } from '../report/report.js';

@@ -1,13 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type Address, type ConnectOptions, RuntimeError } from '@synod/runtime';
 import {
-  type Address,
   type ClientChannel,
-  type ConnectOptions,
+  checkOptions,
   connectChannel,
+  type OptionKinds,
   parseAddress,
-  RuntimeError,
-} from '@synod/runtime';
-import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
+} from '@synod/runtime/internal';
 import { bytesOf } from '../bytes.js';
 import type { Configuration, MemberChange } from '../configuration/configuration.js';
 import { barrierError, LogError, lengthError, outcomeError } from '../errors.js';

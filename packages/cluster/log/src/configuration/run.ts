@@ -1,6 +1,6 @@
 import type { Cluster } from '@synod/roles';
-import { type ByteRequestHandler, RuntimeError, systemTimers, type Transport } from '@synod/runtime';
-import { createHandshake, type Handshake } from '@synod/runtime/internal';
+import { type ByteRequestHandler, RuntimeError, type Transport } from '@synod/runtime';
+import { createHandshake, type Handshake, systemTimers } from '@synod/runtime/internal';
 import { type Member, startMember } from '../member/member.js';
 import type { MemberOptions } from '../member/options.js';
 import { withMetrics } from '../status.js';

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
-import { defaultReplicaLimits, type LogStep, openReplica, type Replica } from '@synod/replica';
-import { quorumSystem } from '@synod/roles';
+import { type LogStep, openReplica, type Replica } from '@synod/replica';
+import { defaultReplicaLimits } from '@synod/replica/internal';
+import { quorumSystem } from '@synod/roles/internal';
 import type { LogSource } from '../apply/queue.js';
 import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';

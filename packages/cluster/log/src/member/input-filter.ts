@@ -1,4 +1,5 @@
-import { type LogInput, requiresLogVoter, resolveTiming } from '@synod/replica';
+import { type LogInput, requiresLogVoter } from '@synod/replica';
+import { resolveTiming } from '@synod/replica/internal';
 import type { DiskSpaceMonitor } from './disk-space.js';
 import type { Host } from './host.js';
 import type { MemberOptions } from './options.js';

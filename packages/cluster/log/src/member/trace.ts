@@ -8,8 +8,10 @@ import {
   untracedActions,
   updateTraceSummary,
 } from '@synod/replica';
-import { type Cluster, traceHeader } from '@synod/roles';
-import { makeFolder, RuntimeError } from '@synod/runtime';
+import type { Cluster } from '@synod/roles';
+import { traceHeader } from '@synod/roles/internal';
+import { RuntimeError } from '@synod/runtime';
+import { makeFolder } from '@synod/runtime/internal';
 import type { LogStore } from '../store.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 

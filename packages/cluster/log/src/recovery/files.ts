@@ -1,7 +1,7 @@
 import { copyFile, link, open, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
-import { withDiskErrors } from '@synod/runtime/internal';
+import { RuntimeError } from '@synod/runtime';
+import { type LogDisk, nodeDisk, withDiskErrors } from '@synod/runtime/internal';
 import { bytesOf } from '../bytes.js';
 import type { Chunks } from '../snapshots/chunks.js';
 import { listConfigurations, logDirectoryOf } from '../storage/member-disk.js';

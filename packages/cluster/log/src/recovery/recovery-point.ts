@@ -1,7 +1,8 @@
 import { rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { nodeDisk, RuntimeError } from '@synod/runtime';
+import { RuntimeError } from '@synod/runtime';
+import { nodeDisk } from '@synod/runtime/internal';
 import { ignoreDiskFull, isDiskFull } from '../errors.js';
 import type { Chunks } from '../snapshots/chunks.js';
 import { noSpaceError } from '../snapshots/space.js';

@@ -1,7 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
-import { lengthWithoutTrailingZeros } from '@synod/roles';
-import { type DiskReader, type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
+import { lengthWithoutTrailingZeros } from '@synod/roles/internal';
+import { type DiskReader, RuntimeError } from '@synod/runtime';
+import { type LogDisk, nodeDisk } from '@synod/runtime/internal';
 import type { SnapshotWriter, StoredSnapshot } from '../store.js';
 import type { LogOwner } from './segment.js';
 import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';

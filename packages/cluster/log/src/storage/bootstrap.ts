@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Batch, LogRecord } from '@synod/replica';
 import { clusterOf, type NodeId } from '@synod/roles';
-import { type LogDisk, RuntimeError } from '@synod/runtime';
+import { RuntimeError } from '@synod/runtime';
+import type { LogDisk } from '@synod/runtime/internal';
 import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { type Configuration, encodeConfiguration, toCluster } from '../configuration/configuration.js';
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';

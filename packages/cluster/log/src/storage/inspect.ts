@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { type LogRecord, openReplica } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
-import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
-import { withDiskErrors } from '@synod/runtime/internal';
+import { RuntimeError } from '@synod/runtime';
+import { type LogDisk, nodeDisk, withDiskErrors } from '@synod/runtime/internal';
 import { type ConfigurationStart, skippedIndexCount } from '../configuration/configuration.js';
 import { verifyRecoveryPoint } from '../recovery/files.js';
 import type { SnapshotMeta } from '../store.js';

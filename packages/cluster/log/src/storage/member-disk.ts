@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { type Cluster, clusterOf, frameAt, lengthWithoutTrailingZeros, type NodeId } from '@synod/roles';
-import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
-import { replaceFile, withDiskErrors } from '@synod/runtime/internal';
+import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
+import { frameAt, lengthWithoutTrailingZeros } from '@synod/roles/internal';
+import { RuntimeError } from '@synod/runtime';
+import { type LogDisk, nodeDisk, replaceFile, withDiskErrors } from '@synod/runtime/internal';
 import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
 import type { MemoryLogDisk } from '../memory-store.js';
 import type { LogStore } from '../store.js';

@@ -1,8 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Cluster, HandshakeRecord, NodeId } from '@synod/roles';
-import { type LogDisk, nodeDisk, RuntimeError, shortDigest } from '@synod/runtime';
-import { namesOf, rejectUnknownOptions, withDiskErrors } from '@synod/runtime/internal';
+import { RuntimeError } from '@synod/runtime';
+import {
+  type LogDisk,
+  namesOf,
+  nodeDisk,
+  rejectUnknownOptions,
+  shortDigest,
+  withDiskErrors,
+} from '@synod/runtime/internal';
 import type { ConfigurationStart } from '../configuration/configuration.js';
 import type { LogStore } from '../store.js';
 import type { FormatStore } from './format.js';

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DiskReader, LogDisk } from '@synod/runtime';
+import type { DiskReader } from '@synod/runtime';
+import type { LogDisk } from '@synod/runtime/internal';
 import { createSerialQueue } from '@synod/runtime/internal';
 import { type LogDirectory, type LogFiles, listLogFiles } from './recover.js';
 

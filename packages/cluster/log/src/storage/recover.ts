@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import type { LogRecord } from '@synod/replica';
 import type { HandshakeRecord } from '@synod/roles';
-import { type LogDisk, RuntimeError } from '@synod/runtime';
+import { RuntimeError } from '@synod/runtime';
+import type { LogDisk } from '@synod/runtime/internal';
 import { withDiskErrors } from '@synod/runtime/internal';
 import type { SnapshotMeta } from '../store.js';
 import { supportedFormat } from './format.js';

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { encodeHandshakeRecord, type HandshakeRecord } from '@synod/roles';
+import type { HandshakeRecord } from '@synod/roles';
+import { encodeHandshakeRecord } from '@synod/roles/internal';
 import type { DiskFile } from '@synod/runtime';
 import {
   replaceFile,

@@ -1,12 +1,6 @@
 import { CodecError, decodeRecord, encodeRecord, type LogRecord } from '@synod/replica';
-import {
-  frame,
-  frameAt,
-  type HandshakeRecord,
-  lengthWithoutTrailingZeros,
-  type NodeId,
-  parseHandshakeRecord,
-} from '@synod/roles';
+import { frame, type HandshakeRecord, type NodeId } from '@synod/roles';
+import { frameAt, lengthWithoutTrailingZeros, parseHandshakeRecord } from '@synod/roles/internal';
 import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
 import { type SegmentFormat, supportedFormat } from './format.js';
 

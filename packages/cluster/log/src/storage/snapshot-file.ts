@@ -1,5 +1,7 @@
-import { frame, frameAt, frameHeaderLength, frameInPlace, lengthWithoutTrailingZeros } from '@synod/roles';
-import { type DiskFile, type DiskReader, type LogDisk, RuntimeError } from '@synod/runtime';
+import { frame } from '@synod/roles';
+import { frameAt, frameHeaderLength, frameInPlace, lengthWithoutTrailingZeros } from '@synod/roles/internal';
+import { type DiskFile, type DiskReader, RuntimeError } from '@synod/runtime';
+import type { LogDisk } from '@synod/runtime/internal';
 import { createSerialQueue, withDiskErrors, writeDurably } from '@synod/runtime/internal';
 import type { SnapshotMeta } from '../store.js';
 import { framedJson, isCount, type LogOwner, parseJson, parseOwner } from './segment.js';

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clusterOf } from '@synod/roles';
-import { type LogDisk, type MemoryDisk, memoryDisk, nodeDisk } from '@synod/runtime';
+import { type MemoryDisk, memoryDisk } from '@synod/runtime';
+import { type LogDisk, nodeDisk } from '@synod/runtime/internal';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type LogStorage, openLogStorage } from './open.js';
 

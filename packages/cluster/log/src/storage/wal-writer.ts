@@ -1,5 +1,6 @@
 import type { LogRecord } from '@synod/replica';
-import { encodeHandshakeRecord, type HandshakeRecord } from '@synod/roles';
+import type { HandshakeRecord } from '@synod/roles';
+import { encodeHandshakeRecord } from '@synod/roles/internal';
 import type { LedgerOrigin } from '@synod/runtime';
 import { encodeAll, WriteQueue } from '@synod/runtime/internal';
 import type { FormatStore } from './format.js';

@@ -1,4 +1,5 @@
-import { batchId, type LogAction, type LogRecord } from '@synod/replica';
+import type { LogAction, LogRecord } from '@synod/replica';
+import { batchId } from '@synod/replica/internal';
 
 /** Votes in consecutive slots, in one ballot, for batches first proposed in ballot `origin` (-1 for no-ops). */
 type VoteRun = [from: number, to: number, bal: number, origin: number];

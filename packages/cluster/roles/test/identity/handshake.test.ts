@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clusterOf, customLedgerIdentity, identityHandshake, type NodeId } from '../../src/index.js';
+import { customLedgerIdentity } from '../../src/identity/state.js';
+import { clusterOf, identityHandshake, type NodeId } from '../../src/index.js';
 import { createWorld, type HandshakeWorld } from './world.js';
 
 const threeNodes = clusterOf(['a1', 'a2', 'a3']);

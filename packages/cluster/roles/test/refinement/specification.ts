@@ -3,7 +3,7 @@ import { Paxos } from '@synod/paxos';
 import { instantiate, type TransitionSystem } from '@synod/spec';
 import { fromJson, key, set, type TlaValue } from '@synod/tla';
 import type { Action, Cluster, PaxosState } from '../../src/index.js';
-import { quorumSystem } from '../../src/index.js';
+import { quorumSystem } from '../../src/quorums.js';
 
 /** Evaluates the TypeScript specification on states of a cluster. */
 export interface Specification {

@@ -1,4 +1,5 @@
-import { type Cluster, defaultTiming, type NodeId, validateCluster } from '@synod/roles';
+import { type Cluster, type NodeId, validateCluster } from '@synod/roles';
+import { defaultTiming } from '@synod/roles/internal';
 import * as z from 'zod';
 import { type Address, formatAddress, parseAddress } from '../transport/address.js';
 import { resolveTlsPaths, type TlsFiles } from '../transport/tls/credentials.js';

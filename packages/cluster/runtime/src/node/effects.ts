@@ -1,12 +1,5 @@
-import {
-  type Action,
-  actionEvent,
-  type Cluster,
-  type Effect,
-  learnedEvent,
-  type NodeId,
-  type ReadyEffect,
-} from '@synod/roles';
+import type { Action, Cluster, Effect, NodeId, ReadyEffect } from '@synod/roles';
+import { actionEvent, learnedEvent } from '@synod/roles/internal';
 import type { NodeContext } from './context.js';
 import type { Instance } from './instances.js';
 import type { NodeLog } from './logger.js';

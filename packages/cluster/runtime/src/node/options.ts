@@ -1,5 +1,6 @@
 import { namesOf } from '@synod/options';
-import { type Cluster, defaultTiming, type NodeId } from '@synod/roles';
+import type { Cluster, NodeId } from '@synod/roles';
+import { defaultTiming } from '@synod/roles/internal';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
 import type { Ledger } from '../storage/ledger.js';

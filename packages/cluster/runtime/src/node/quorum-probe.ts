@@ -1,4 +1,5 @@
-import { type Message, type NodeId, quorumSystem } from '@synod/roles';
+import type { Message, NodeId } from '@synod/roles';
+import { quorumSystem } from '@synod/roles/internal';
 import type { NodeContext } from './context.js';
 
 /** The callbacks of a quorum probe. */

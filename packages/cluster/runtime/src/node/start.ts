@@ -1,5 +1,6 @@
 import { isVectorClock, type VectorClock } from '@synod/recorder';
-import { exceedsMaxJump, type Input, node } from '@synod/roles';
+import { type Input, node } from '@synod/roles';
+import { exceedsMaxJump } from '@synod/roles/internal';
 import type { ClientRequest, ClientResponse } from '../client/client.js';
 import { RuntimeError } from '../error.js';
 import type { Transport } from '../transport/transport.js';

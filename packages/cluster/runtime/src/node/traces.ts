@@ -9,15 +9,14 @@ import {
   type VectorClock,
 } from '@synod/recorder';
 import {
-  actionEvent,
   type Cluster,
   type LedgerRecord,
   missingActions,
   type NodeId,
   noTracedBallots,
   type TracedBallots,
-  traceHeader,
 } from '@synod/roles';
+import { actionEvent, traceHeader } from '@synod/roles/internal';
 import { RuntimeError } from '../error.js';
 import type { LedgerEntry } from '../storage/ledger.js';
 import { makeFolder } from '../storage/node-disk.js';

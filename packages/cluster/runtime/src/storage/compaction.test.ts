@@ -1,4 +1,4 @@
-import { compactEntries, readLedger } from '@synod/roles';
+import { compactEntries, readLedger } from '@synod/roles/internal';
 import { describe, expect, test } from 'vitest';
 import type { DiskLedger } from './disk-ledger.js';
 import type { LedgerEntry } from './ledger.js';

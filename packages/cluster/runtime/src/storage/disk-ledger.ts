@@ -1,4 +1,4 @@
-import { compactLedger, encodeEntry, encodeHandshakeRecord, readLedger } from '@synod/roles';
+import { compactLedger, encodeEntry, encodeHandshakeRecord, readLedger } from '@synod/roles/internal';
 import { RuntimeError } from '../error.js';
 import { type DiskFile, withDiskErrors } from './disk.js';
 import { type AtomicFilePaths, replaceFile, writeDurably } from './durable-write.js';

@@ -1,4 +1,4 @@
-import { type ReplaceStep, replaceSteps } from '@synod/roles';
+import { type ReplaceStep, replaceSteps } from '@synod/roles/internal';
 import { type Disk, type DiskFile, withDiskErrors } from './disk.js';
 import { writeChunkBytes } from './ledger.js';
 import { totalLength } from './write-queue.js';

@@ -1,4 +1,4 @@
-import { encodeEntry, encodeLedgerHeader, readLedger } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader, readLedger } from '@synod/roles/internal';
 import { describe, expect, test } from 'vitest';
 import type { LedgerEntry } from './ledger.js';
 import { type MemoryDisk, memoryDisk } from './memory-disk.js';

@@ -11,7 +11,7 @@ import {
   type ParsedLedger,
   readLedger,
   truncateTornTail,
-} from '@synod/roles';
+} from '@synod/roles/internal';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
 import { type Disk, withDiskErrors } from './disk.js';

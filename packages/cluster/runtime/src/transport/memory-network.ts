@@ -1,5 +1,6 @@
 import { namesOf } from '@synod/options';
-import { type IdentityGreeting, isSameGreeting, type NodeId } from '@synod/roles';
+import type { IdentityGreeting, NodeId } from '@synod/roles';
+import { isSameGreeting } from '@synod/roles/internal';
 import { type Client, type ClientResponse, createClient } from '../client/client.js';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';

@@ -1,10 +1,5 @@
-import {
-  type Cluster,
-  customLedgerIdentity,
-  type IdentityGreeting,
-  type Message,
-  type NodeId,
-} from '@synod/roles';
+import type { Cluster, IdentityGreeting, Message, NodeId } from '@synod/roles';
+import { customLedgerIdentity } from '@synod/roles/internal';
 import type { ClientRequest, ClientResponse } from '../client/client.js';
 import type { RuntimeError } from '../error.js';
 import type { Address } from './address.js';

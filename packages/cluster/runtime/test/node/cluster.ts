@@ -1,5 +1,6 @@
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 import { onTestFinished } from 'vitest';
+import { shortDigest } from '../../src/config/digest.js';
 import {
   type MemoryDisk,
   type MemoryNetwork,
@@ -7,7 +8,6 @@ import {
   memoryNetwork,
   openLedger,
   type RunningNode,
-  shortDigest,
   startNode,
 } from '../../src/index.js';
 import { fakeDisk, tracesOn } from './doubles.js';

@@ -1,5 +1,6 @@
 import { type RecordedEvent, recorder, resumeTrace } from '@synod/recorder';
-import { type Cluster, clusterOf, type NodeId, traceHeader } from '@synod/roles';
+import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
+import { traceHeader } from '@synod/roles/internal';
 import type { Timers } from '../../src/node/options.js';
 import type { TraceStore } from '../../src/node/traces.js';
 import type { Ledger, LedgerEntry } from '../../src/storage/ledger.js';

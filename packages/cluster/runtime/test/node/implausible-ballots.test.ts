@@ -1,6 +1,8 @@
-import { encodeEntry, encodeLedgerHeader, type Message, readLedger } from '@synod/roles';
+import type { Message } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader, readLedger } from '@synod/roles/internal';
 import { expect, it } from 'vitest';
-import { parseConfiguration, shortDigest } from '../../src/index.js';
+import { parseConfiguration } from '../../src/config/configuration.js';
+import { shortDigest } from '../../src/config/digest.js';
 import { createTestCluster, fastCluster } from './cluster.js';
 
 const maxBallot = 2 ** 53 - 1;

@@ -1,7 +1,8 @@
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { clusterOf, encodeEntry, encodeLedgerHeader, type NodeId } from '@synod/roles';
+import { clusterOf, type NodeId } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader } from '@synod/roles/internal';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { NodeLogLine } from '../../src/node/logger.js';
 import { type RunningNode, startNode } from '../../src/node/start.js';

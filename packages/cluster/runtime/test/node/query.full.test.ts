@@ -1,6 +1,7 @@
-import { encodeEntry, encodeLedgerHeader, type LedgerRecord } from '@synod/roles';
+import type { LedgerRecord } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader } from '@synod/roles/internal';
 import { expect, it } from 'vitest';
-import { shortDigest } from '../../src/index.js';
+import { shortDigest } from '../../src/config/digest.js';
 import { createTestCluster, fastCluster } from './cluster.js';
 
 const all = fastCluster.acceptors;

@@ -13,7 +13,7 @@ import {
 import { type FileHandle, open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readLedger } from '@synod/roles';
+import { readLedger } from '@synod/roles/internal';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LedgerEntry } from '../../src/storage/ledger.js';
 import { nodeDisk } from '../../src/storage/node-disk.js';

@@ -1,4 +1,4 @@
-import type { ChannelOptions } from '@synod/runtime';
+import type { ChannelOptions } from '@synod/runtime/internal';
 import { encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
 import { rejectionIn } from '../protocol/results.js';

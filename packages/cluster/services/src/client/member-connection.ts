@@ -1,10 +1,10 @@
+import { RuntimeError } from '@synod/runtime';
 import {
   type ChannelOptions,
   type ClientChannel,
   connectChannel,
   parseAddress,
-  RuntimeError,
-} from '@synod/runtime';
+} from '@synod/runtime/internal';
 import { decodeData } from '../protocol/data.js';
 import {
   decodeServiceResponse,

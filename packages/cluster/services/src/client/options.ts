@@ -1,5 +1,6 @@
-import { type ChannelOptions, parseAddress, RuntimeError } from '@synod/runtime';
+import { RuntimeError } from '@synod/runtime';
 import type { OptionKinds } from '@synod/runtime/internal';
+import { type ChannelOptions, parseAddress } from '@synod/runtime/internal';
 
 /** Options of a client. Durations are in milliseconds. */
 export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { formatAddress, parseAddress } from '@synod/runtime';
+import { formatAddress, parseAddress } from '@synod/runtime/internal';
 import type { ServiceStatus } from '../protocol/status.js';
 import { ClusterMetadata, type MemberNote } from '../store/cluster-metadata.js';
 

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { streamBackup } from '@synod/log';
+import { streamBackup } from '@synod/log/internal';
 import type { BackupMessage } from '../protocol/backup.js';
 import { decodeResult } from '../protocol/results.js';
 import { sendBackup } from '../server/send-backup.js';

@@ -1,12 +1,5 @@
-import {
-  type Address,
-  formatAddress,
-  type NodeLog,
-  parseAddress,
-  RuntimeError,
-  type TlsFiles,
-} from '@synod/runtime';
-import { createRateLimitedLog } from '@synod/runtime/internal';
+import { type Address, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { createRateLimitedLog, formatAddress, parseAddress } from '@synod/runtime/internal';
 import type { AdditionalMetrics } from '../server/metrics.js';
 import { defaultSettings } from '../store/settings.js';
 import { skipWhileRunning } from '../util/async.js';

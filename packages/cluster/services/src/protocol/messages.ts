@@ -1,4 +1,4 @@
-import { applicationRequestTag } from '@synod/log';
+import { applicationRequestTag } from '@synod/log/internal';
 import { packNumbers, unpackNumbers } from '@synod/runtime/internal';
 import { decodeData, encodeData } from './data.js';
 import type { Outcome } from './results.js';

@@ -1,6 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { LogMetrics, ReplicatedLog } from '@synod/log';
+import type { ReplicatedLog } from '@synod/log';
+import type { LogMetrics } from '@synod/log/internal';
 import type { NodeLog } from '@synod/runtime';
 import { diskSpaceOf } from '@synod/runtime/internal';
 import type { DiskSpace, HealthWarning, MemberHealth } from '../protocol/status.js';

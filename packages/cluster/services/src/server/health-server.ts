@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { formatAddress, type NodeLog, parseAddress, RuntimeError } from '@synod/runtime';
-import { connectionLimiter } from '@synod/runtime/internal';
+import { type NodeLog, RuntimeError } from '@synod/runtime';
+import { connectionLimiter, formatAddress, parseAddress } from '@synod/runtime/internal';
 import { unavailableReason } from '../protocol/status.js';
 import { withTimeout } from '../util/async.js';
 import { deriveTimeouts } from './election-timing.js';

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Counter, Gauge, Histogram, Registry } from '@prometheus-io/client';
-import type { LogMetrics } from '@synod/log';
+import type { LogMetrics } from '@synod/log/internal';
 import type { NodeLog, Statistics, TlsFiles } from '@synod/runtime';
 import { connectionLimiter } from '@synod/runtime/internal';
 import { alarmTypes, isQuarantined } from '../protocol/status.js';

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { throttleChunks } from '@synod/log';
+import { throttleChunks } from '@synod/log/internal';
 import type { BackupMessage } from '../protocol/backup.js';
 import { encodeData } from '../protocol/data.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';

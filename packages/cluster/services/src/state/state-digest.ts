@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { throttleChunks } from '@synod/log';
+import { throttleChunks } from '@synod/log/internal';
 import type { ContentDigest } from '../protocol/entry.js';
 import { type ContentResult, digestContent } from './equality.js';
 import { mix } from './live-digest.js';

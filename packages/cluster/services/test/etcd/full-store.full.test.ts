@@ -1,7 +1,7 @@
 // Follows "A full store" and "Full disks" in docs/store/operations.md.
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { nodeDisk } from '@synod/runtime';
+import { nodeDisk } from '@synod/runtime/internal';
 import { backUp, connectStore, restoreBackup, store } from '@synod/services';
 import { freeAddress, settled } from '@synod/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';

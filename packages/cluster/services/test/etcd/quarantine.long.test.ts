@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { forceNewCluster } from '@synod/log';
-import { frameHeaderLength, frameInPlace } from '@synod/roles';
+import { forceNewCluster } from '@synod/log/internal';
+import { frameHeaderLength, frameInPlace } from '@synod/roles/internal';
 import { backUp, connectStore } from '@synod/services';
 import { settled } from '@synod/testing';
 import { expect, type MockInstance, onTestFinished, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
-import { type Batch, batchId, type LogAction, type Outcome } from '@synod/replica';
+import type { Batch, LogAction, Outcome } from '@synod/replica';
+import { batchId } from '@synod/replica/internal';
 import type { NodeId } from '@synod/roles';
 import type { LogAnswers, LogEvent, LogSnapshot, LogViolation, MachineState } from './run.js';
 

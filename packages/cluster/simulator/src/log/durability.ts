@@ -1,4 +1,5 @@
-import { actionsOf, batchId, type LogAction, type LogRecord } from '@synod/replica';
+import type { LogAction, LogRecord } from '@synod/replica';
+import { actionsOf, batchId } from '@synod/replica/internal';
 import type { Cluster, NodeId } from '@synod/roles';
 
 /** A node's promises and votes according to its trace. Other nodes may rely on them. */

@@ -1,4 +1,5 @@
-import type { LogMessage, ReplicaLimits } from '@synod/replica';
+import type { LogMessage } from '@synod/replica';
+import type { ReplicaLimits } from '@synod/replica/internal';
 import { drawFaultRates, type FaultRates, type Faults } from '../simulation/fault-rates.js';
 import type { Random } from '../simulation/random.js';
 import type { ReplicaTiming } from './timing.js';

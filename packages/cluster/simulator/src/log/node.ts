@@ -1,12 +1,5 @@
-import type {
-  LogAction,
-  LogEffect,
-  LogInput,
-  LogRecord,
-  LogStep,
-  Replica,
-  ReplicaLimits,
-} from '@synod/replica';
+import type { LogAction, LogEffect, LogInput, LogRecord, LogStep, Replica } from '@synod/replica';
+import type { ReplicaLimits } from '@synod/replica/internal';
 import type { Cluster, NodeId } from '@synod/roles';
 import { Disk } from '../simulation/disk.js';
 import { SimulatedNode } from '../simulation/node.js';

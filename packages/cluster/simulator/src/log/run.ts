@@ -1,4 +1,5 @@
-import type { LogAction, ReplicaLimits } from '@synod/replica';
+import type { LogAction } from '@synod/replica';
+import type { ReplicaLimits } from '@synod/replica/internal';
 import type { Cluster, NodeId } from '@synod/roles';
 import type { MessageName } from '../paxos/run.js';
 import type { MachineMove } from '../simulation/node.js';

@@ -1,4 +1,5 @@
-import { type Cluster, type NodeId, type QuorumSystem, quorumSystem } from '@synod/roles';
+import type { Cluster, NodeId } from '@synod/roles';
+import { type QuorumSystem, quorumSystem } from '@synod/roles/internal';
 import { validateOptions } from '../errors.js';
 import type { FaultName, Faults } from '../simulation/fault-rates.js';
 import type { LogProtocol } from '../simulation/protocols.js';

@@ -1,4 +1,4 @@
-import type { TimingOptions } from '@synod/replica';
+import type { TimingOptions } from '@synod/replica/internal';
 
 /** A replica's intervals and timeouts in ticks, under the names that schedule files store. */
 export interface ReplicaTiming {

@@ -1,4 +1,5 @@
-import type { LogInput, ReplicaLimits } from '@synod/replica';
+import type { LogInput } from '@synod/replica';
+import type { ReplicaLimits } from '@synod/replica/internal';
 import type { Cluster, NodeId } from '@synod/roles';
 import { validateOptions } from '../errors.js';
 import { type LogProtocol, productionLogProtocol } from '../simulation/protocols.js';

@@ -1,4 +1,5 @@
-import { type Action, actionEvent, type Cluster, learnedEvent, type NodeId } from '@synod/roles';
+import type { Action, Cluster, NodeId } from '@synod/roles';
+import { actionEvent, learnedEvent } from '@synod/roles/internal';
 import { isChosen, PaxosMapping } from './refinement.js';
 import type { Clock, Run, SimulatedEvent, Violation } from './run.js';
 

@@ -1,4 +1,5 @@
-import { type Cluster, type NodeId, type TraceHeader, traceHeader } from '@synod/roles';
+import type { Cluster, NodeId } from '@synod/roles';
+import { type TraceHeader, traceHeader } from '@synod/roles/internal';
 
 /** Data derived from a cluster, cached across its runs. */
 export interface ClusterInfo {

@@ -9,14 +9,13 @@ import {
   type NodeId,
   type NodeState,
   noTracedBallots,
-  type ParsedLedger,
   type ReadyEffect,
   type Role,
-  replaceSteps,
   requiresVoter,
   type TracedBallots,
   updateTracedBallots,
 } from '@synod/roles';
+import { type ParsedLedger, replaceSteps } from '@synod/roles/internal';
 import { SimulatedNode } from '../simulation/node.js';
 import type { Protocol } from '../simulation/protocols.js';
 import { type EventOrigin, type PaxosChecker } from './checker.js';

@@ -6,12 +6,12 @@ import {
   type Message1b,
   type NodeId,
   type NodeState,
-  newAcceptor,
   type PaxosMessage,
   type PaxosState,
   paxosState,
   type TracedBallots,
 } from '@synod/roles';
+import { newAcceptor } from '@synod/roles/internal';
 import { type ClusterInfo, clusterInfo } from './cluster-info.js';
 
 /** The refinement mapping: tracks the Paxos.tla state that corresponds to the cluster. The code under test cannot see it. */

@@ -1,11 +1,5 @@
-import {
-  type Cluster,
-  type Message,
-  type NodeId,
-  quorumSystem,
-  type TraceEvent,
-  type TraceHeader,
-} from '@synod/roles';
+import type { Cluster, Message, NodeId } from '@synod/roles';
+import { quorumSystem, type TraceEvent, type TraceHeader } from '@synod/roles/internal';
 import type { MachineMove } from '../simulation/node.js';
 
 /** A selector that identifies an in-flight message by its content. If several messages match, it selects the oldest. */

@@ -1,4 +1,4 @@
-import type { ReplicaLimits } from '@synod/replica';
+import type { ReplicaLimits } from '@synod/replica/internal';
 import type { Cluster, NodeId } from '@synod/roles';
 import { openLogWorld } from '../log/world.js';
 import { type Move, nameOf } from '../paxos/run.js';

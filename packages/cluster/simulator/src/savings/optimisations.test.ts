@@ -1,4 +1,5 @@
-import { clusterOf, defaultTiming } from '@synod/roles';
+import { clusterOf } from '@synod/roles';
+import { defaultTiming } from '@synod/roles/internal';
 import { describe, expect, it } from 'vitest';
 import { type Protocol, productionProtocol } from '../simulation/protocols.js';
 import { costOfValue, messageDelayMs } from './cost.js';

@@ -1,4 +1,4 @@
-import { defaultReplicaLimits } from '@synod/replica';
+import { defaultReplicaLimits } from '@synod/replica/internal';
 import { ScheduleError } from '../errors.js';
 import type { LogMove, LogSchedule } from '../log/run.js';
 import type { FieldReader } from './field-reader.js';

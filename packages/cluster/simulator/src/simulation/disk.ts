@@ -1,4 +1,4 @@
-import type { ReplaceStep } from '@synod/roles';
+import type { ReplaceStep } from '@synod/roles/internal';
 
 interface Chunk {
   /** Chunks are encoded lazily, because most nodes never crash. */

@@ -1,20 +1,15 @@
 import { decodeRecord, encodeRecord, type LogRecord, openReplica, requiresLogVoter } from '@synod/replica';
+import { effectQueue, frame, identityHandshake, missingActions, node, requiresVoter } from '@synod/roles';
 import {
-  effectQueue,
   encodeEntry,
   encodeLedgerHeader,
-  frame,
   frameAt,
-  identityHandshake,
   lengthWithoutTrailingZeros,
-  missingActions,
-  node,
   type ReplaceStep,
   readLedger,
   replaceSteps,
-  requiresVoter,
   truncateTornTail,
-} from '@synod/roles';
+} from '@synod/roles/internal';
 
 /** The parts of single-decree Paxos that the simulator runs. Tests replace some of them with seeded bugs. */
 export interface Protocol {

@@ -1,6 +1,5 @@
 import {
   type AcceptorState,
-  backoffDelay,
   type Cluster,
   type Input,
   type LearnerState,
@@ -11,8 +10,8 @@ import {
   type ProposerState,
   type ReportedVote,
   requiresVoter,
-  selectRecoveryProposer,
 } from '@synod/roles';
+import { backoffDelay, selectRecoveryProposer } from '@synod/roles/internal';
 import { findMessage, type InFlight, type Move } from '../paxos/run.js';
 import type { DescribedEvent, StoryEvent, Vote } from './event.js';
 import { lastVote, type NodeView, type View } from './view.js';

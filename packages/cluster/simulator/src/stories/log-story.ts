@@ -1,5 +1,6 @@
 import type { LogAction } from '@synod/replica';
-import { type Cluster, type NodeId, quorumSystem } from '@synod/roles';
+import type { Cluster, NodeId } from '@synod/roles';
+import { quorumSystem } from '@synod/roles/internal';
 import type { InFlightPacket } from '../log/network.js';
 import type { LogSchedule } from '../log/run.js';
 import { type LogWorld, type LogWorldOptions, openLogWorld } from '../log/world.js';

@@ -1,4 +1,5 @@
-import { type Cluster, defaultTiming, type NodeId } from '@synod/roles';
+import type { Cluster, NodeId } from '@synod/roles';
+import { defaultTiming } from '@synod/roles/internal';
 import type { Move } from '../paxos/run.js';
 
 /**

@@ -1,4 +1,5 @@
-import { type Cluster, type NodeId, quorumSystem, safeValue } from '@synod/roles';
+import type { Cluster, NodeId } from '@synod/roles';
+import { quorumSystem, safeValue } from '@synod/roles/internal';
 import type { StoryEvent, Vote } from './event.js';
 import { lastVote, type View } from './view.js';
 

@@ -1,4 +1,4 @@
-import { replaceSteps } from '@synod/roles';
+import { replaceSteps } from '@synod/roles/internal';
 import { describe, expect, it } from 'vitest';
 import { type LogProtocol, productionLogProtocol } from '../../src/index.js';
 import { createScenario, expectLog, nodes, type Scenario } from './scenario.js';

@@ -1,6 +1,7 @@
 import { newWindow } from '@synod/multipaxos';
 import type { Outcome } from '@synod/replica';
-import { clusterOf, quorumSystem } from '@synod/roles';
+import { clusterOf } from '@synod/roles';
+import { quorumSystem } from '@synod/roles/internal';
 import { expect } from 'vitest';
 import { type LogRun, type LogWorld, type LogWorldOptions, openLogWorld } from '../../src/index.js';
 import { deliverAll } from '../../src/log/deliver-all.js';

@@ -6,7 +6,6 @@ import {
   type LogProtocol,
   type LogRun,
   logScheduleText,
-  noFaults,
   productionLogProtocol,
   readLogSchedule,
   readSchedule,
@@ -15,6 +14,7 @@ import {
   shrinkLog,
   simulateLog,
 } from '../../src/index.js';
+import { noFaults } from '../../src/simulation/fault-rates.js';
 import { expectConforms, nodes } from './scenario.js';
 
 const run = (seed: number, options: Partial<SimulateLogOptions> = {}): LogRun =>

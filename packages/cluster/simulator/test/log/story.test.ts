@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  logStories,
-  logStorySchedule,
-  narrateLogStory,
-  productionLogProtocol,
-  replayLog,
-} from '../../src/index.js';
+import { logStories, narrateLogStory, productionLogProtocol, replayLog } from '../../src/index.js';
 import type { LogStoryState } from '../../src/stories/log-story.js';
+import { logStorySchedule } from '../../src/stories/log-story.js';
 import { expectConforms } from './scenario.js';
 
 describe.each(logStories.map((story) => [story.name, story] as const))(

@@ -1,5 +1,5 @@
 import { Checklist, type Unchecked } from '@synod/checklist/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { CoveredRange } from '@synod/trace-validation/internal';
 import { outOfReach } from './classes.js';
 

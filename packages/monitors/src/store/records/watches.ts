@@ -1,4 +1,4 @@
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { eventOf, type Fields, isCount, isNonEmptyString } from '../fields.js';
 import type { RecordClass, RecordViolation } from './record-class.js';
 

@@ -5,7 +5,8 @@ import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isStressTest } from '@synod/state-space/internal';
-import { describeFileError, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 
 const pageBytes = isStressTest ? 64 : 4096;
 export const wordMask: number = pageBytes / 4 - 1;

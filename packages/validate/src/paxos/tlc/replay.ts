@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { InputError, outcomeReader, SynodError } from '@synod/tla';
-import { readText } from '@synod/tla/node';
+import { readText } from '@synod/tla/node/internal';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner, writeFiles } from '@synod/tlc/internal';
 import type { Cut } from '@synod/trace-validation/internal';

@@ -1,5 +1,5 @@
 import { type Waiver, waivers } from '@synod/checklist/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { type Input, openInput, streamInput } from '@synod/tla/node/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import { tail } from '@synod/trace-validation/node/internal';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cacheDirectory } from '@synod/tlc';
+import { cacheDirectory } from '@synod/tlc/internal';
 
 const sources = fileURLToPath(new URL('../../etcd', import.meta.url));
 

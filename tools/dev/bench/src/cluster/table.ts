@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { summarize } from '../measure/summary.js';
 import { type Cells, markdownTable, type ResultRow, verdict } from '../output/tables.js';
 import type { LoadStats } from './measure-load.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type Limits, run } from '../measure/process.js';
 import { logProgress } from '../output/progress.js';
 import { type Cells, markdownTable } from '../output/tables.js';

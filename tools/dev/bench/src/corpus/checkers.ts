@@ -1,7 +1,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { outcomeReader } from '@synod/tla';
-import { exitMeaning, type Tlc } from '@synod/tlc';
+import type { Tlc } from '@synod/tlc';
+import { exitMeaning } from '@synod/tlc/internal';
 import { type Limits, type Run, run } from '../measure/process.js';
 import { tlcArguments } from '../rows/variants.js';
 import type { CorpusModel } from './models.js';

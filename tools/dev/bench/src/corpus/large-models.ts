@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Cells } from '../output/tables.js';
 import type { CheckerResult } from './checkers.js';
 import type { Comparison } from './report.js';

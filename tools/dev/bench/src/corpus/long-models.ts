@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { logProgress } from '../output/progress.js';
 import { type Cells, markdownTable } from '../output/tables.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';

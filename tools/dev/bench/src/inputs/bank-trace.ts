@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { openBufferedFile } from './large-inputs.js';
 
 // `transfers` makes every state new, so that no cache of steps or lines can answer for the validator.

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { randomNumbers } from '@synod/spec';
-import { readBytesSync } from '@synod/tla/node';
+import { randomNumbers } from '@synod/spec/internal';
+import { readBytesSync } from '@synod/tla/node/internal';
 
 /** The counts that TLC would report for a generated graph. */
 export interface GraphCounts {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
-import { cacheDirectory } from '@synod/tlc';
+import { cacheDirectory } from '@synod/tlc/internal';
 import { type Run, run } from '../measure/process.js';
 import type { Edit, Library } from './manifest.js';
 

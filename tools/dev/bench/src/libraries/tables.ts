@@ -1,5 +1,5 @@
 // The tables of examples/consensus-libraries/results.md.
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type Cells, markdownTable } from '../output/tables.js';
 import type { KnownBug } from './manifest.js';
 import { isRejected, isRejectedPerServer } from './problems.js';

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { mkdtemp, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { InputError } from '@synod/tla';
-import { untilInterrupted } from '@synod/tlc';
+import { untilInterrupted } from '@synod/tlc/internal';
 
 /** Linux's file system type for tmpfs. */
 const tmpfs = 0x01021994;

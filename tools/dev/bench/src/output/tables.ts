@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import Table from 'cli-table3';
 import type { Benchmark, BenchmarkResult, Goal, VariantResult } from '../rows/row.js';
 

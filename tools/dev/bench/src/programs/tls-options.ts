@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { TlsFiles } from '@synod/log';
+import type { TlsFiles } from '@synod/log/internal';
 
 /** The paths of the files that `makeCertificates` writes. */
 function tlsFiles(dir: string): TlsFiles {

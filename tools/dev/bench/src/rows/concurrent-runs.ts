@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { broadcasts, type JobFault, jobs, pipe, splitByProcess } from '../inputs/concurrent-runs.js';
 import { type Workload, workloads, writeModel, writeTrace } from '../inputs/long-traces.js';
 import type { BenchContext, Benchmark, Goal } from './row.js';

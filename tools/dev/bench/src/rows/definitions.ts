@@ -1,7 +1,7 @@
 import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ndjsonText, openGraph } from '@synod/conformance';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { writeLargeDot } from '../inputs/large-inputs.js';
 import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { concurrentBenchmarks } from './concurrent-runs.js';

@@ -1,7 +1,7 @@
 // Trace validation against a release: short and failing traces, and public specifications.
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Event } from '../inputs/event-streams.js';
 import { type Workload, workloads, writeModel, writeTrace } from '../inputs/long-traces.js';
 import { type PublicWorkload, publicWorkloads } from '../inputs/public-traces.js';

@@ -1,7 +1,7 @@
 // Validation of long ObservedRaft traces.
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { moduleOptions } from '../inputs/long-traces.js';
 import type { BenchContext, Benchmark } from './row.js';
 import { scriptVariant, synodCommand } from './variants.js';

@@ -1,7 +1,7 @@
 // `assertEquivalent` against TLC, which checks only the model.
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { BenchContext, Benchmark } from './row.js';
 import { scriptVariant, tlcVariant } from './variants.js';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { acceptors, multiPaxos, paxos } from '../inputs/event-streams.js';
 import type { BenchContext, Benchmark, Variant } from './row.js';
 import { synodCommand } from './variants.js';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { writeBankSpec, writeBankTrace } from '../inputs/bank-trace.js';
 import type { BenchContext, Benchmark, Variant } from './row.js';
 import { synodCommand } from './variants.js';

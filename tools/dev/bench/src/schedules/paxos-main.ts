@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { bugNames } from './paxos-example.js';
 import type { Cell } from './paxos-worker.js';

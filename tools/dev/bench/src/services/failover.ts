@@ -3,7 +3,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { startLoad } from '../cluster/measure-load.js';
 import type { GoalResult } from '../cluster/table.js';
 import {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectLog } from '@synod/log';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { startLoad } from '../cluster/measure-load.js';
 import type { GoalResult } from '../cluster/table.js';
 import { type BenchmarkTarget, type Server, startCluster, stopCluster } from '../cluster/target.js';

@@ -18,10 +18,10 @@ import {
   type Project,
 } from '@synod/models/internal';
 import { explore } from '@synod/spec';
-import { InputError, thousands } from '@synod/tla';
-import { specFile } from '@synod/tla/node';
-import { matchesSourceHash } from '@synod/tla/node/internal';
-import { sourcesOf } from '@synod/tlc';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
+import { matchesSourceHash, specFile } from '@synod/tla/node/internal';
+import { sourcesOf } from '@synod/tlc/internal';
 import {
   bundledChecklist,
   certifyWithTlc,

@@ -3,13 +3,14 @@ import { join } from 'node:path';
 import { parseModule } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
 import { lastState, type Path, pathTo } from '@synod/conformance/internal';
-import { stateText } from '@synod/conformance/text';
+import { stateText } from '@synod/conformance/text/internal';
 import type { Project } from '@synod/models/internal';
 import { Paxos } from '@synod/paxos';
-import { explore, instantiate, labelKey, shortestPaths, type TransitionSystem } from '@synod/spec';
+import { explore, instantiate, shortestPaths, type TransitionSystem } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { InputError, key, parseConfig, SynodError, stateReader } from '@synod/tla';
-import { findTlc, isViolation } from '@synod/tlc';
-import { checkWithTlc, withScratch } from '@synod/tlc/internal';
+import { findTlc } from '@synod/tlc';
+import { checkWithTlc, isViolation, withScratch } from '@synod/tlc/internal';
 
 /**
  * Runs `selfcheck disagreement`, which checks Paxos with disjoint quorums and without the quorum assumption. The explorer

@@ -9,7 +9,8 @@ import {
   runMutants,
   witnesses,
 } from '@synod/mutants';
-import { counted, InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import {
   type Colours,
   colours,

@@ -12,7 +12,8 @@ import {
   type UndetectableBug,
   undetectableBugs,
 } from '@synod/mutants';
-import { counted, InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import {
   type Colours,
   colours,

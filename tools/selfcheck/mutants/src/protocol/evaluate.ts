@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import * as productionRoles from '@synod/roles';
+import * as productionRoles from '@synod/roles/internal';
 import { type Protocol, productionLogProtocol } from '@synod/simulator';
 import { notEvaluatedError, rethrowUnlessFromMutant } from '../errors.js';
 import { checks } from '../services/checks.js';

@@ -3,8 +3,8 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as productionReplica from '@synod/replica';
-import type * as productionRoles from '@synod/roles';
 import type { LedgerRecord } from '@synod/roles';
+import type * as productionRoles from '@synod/roles/internal';
 import type { Protocol } from '@synod/simulator';
 import { InputError } from '@synod/tla';
 import { copyPackages } from '../copy-packages.js';
@@ -18,7 +18,7 @@ import type { Patch, SeededBug } from './bug.js';
  * @throws InputError if a patch does not apply
  */
 export async function loadRoles(bug: PatchSet, scratch?: string): Promise<Roles> {
-  return (await loadCopy('roles', bug, scratch))[0] as Roles;
+  return (await loadCopy('roles', bug, scratch, ['internal.js']))[1] as Roles;
 }
 
 /**

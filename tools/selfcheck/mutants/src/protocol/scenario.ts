@@ -1,5 +1,5 @@
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
-import type { FaultName } from '@synod/simulator';
+import type { FaultName } from '@synod/simulator/internal';
 import { checks } from '../services/checks.js';
 
 /** A simulated cluster, the values that clients propose, and the faults to inject. */

@@ -1,4 +1,4 @@
-import * as roles from '@synod/roles';
+import * as roles from '@synod/roles/internal';
 import { type Move, type Protocol, productionProtocol, type Run, replay } from '@synod/simulator';
 import { describe, expect, it } from 'vitest';
 import type { SeededBug } from './bug.js';

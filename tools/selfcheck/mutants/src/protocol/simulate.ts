@@ -1,8 +1,7 @@
 import { type FalseGuard, newWindow, type Problem } from '@synod/multipaxos';
-import { quorumSystem } from '@synod/roles';
+import { quorumSystem } from '@synod/roles/internal';
 import {
   allFaults,
-  type FaultName,
   type LogProtocol,
   type LogRun,
   type LogViolation,
@@ -11,6 +10,7 @@ import {
   simulateLog,
   type Violation,
 } from '@synod/simulator';
+import type { FaultName } from '@synod/simulator/internal';
 import type { Scenario } from './scenario.js';
 import { createPaxosValidator, type GuardsOf, type TraceMismatch } from './validate-paxos.js';
 

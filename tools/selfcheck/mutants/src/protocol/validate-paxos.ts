@@ -9,9 +9,10 @@ import {
   type StateSpace,
   validateTrace,
 } from '@synod/conformance/internal';
-import { firstMismatch, shorten } from '@synod/conformance/text';
+import { firstMismatch, shorten } from '@synod/conformance/text/internal';
 import { Paxos } from '@synod/paxos';
-import { none, type TraceEvent } from '@synod/roles';
+import { none } from '@synod/roles';
+import type { TraceEvent } from '@synod/roles/internal';
 import type { Run, SimulatedEvent } from '@synod/simulator';
 import { type Constants, instantiate } from '@synod/spec';
 import { interval, key, type TlaValue } from '@synod/tla';

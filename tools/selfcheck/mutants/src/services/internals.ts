@@ -1,4 +1,5 @@
-import type { ClientSession, Send, SessionOptions, StateMachine, StoreClient } from '@synod/services';
+import type { ClientSession, Send, StateMachine, StoreClient } from '@synod/services';
+import type { SessionOptions } from '@synod/services/internal';
 
 /** The compiled files of `@synod/services` that the checks need in addition to its entry point. */
 export const internalFiles = [

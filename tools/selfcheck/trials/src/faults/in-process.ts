@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { IdentityGreeting } from '@synod/roles';
-import type { DiskFile, LogDisk, TcpTransport, Transport } from '@synod/runtime';
+import type { DiskFile, TcpTransport, Transport } from '@synod/runtime';
+import type { LogDisk } from '@synod/runtime/internal';
 
 /** The faults that are currently injected into one member. */
 export interface InjectedFaults {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type LogStorage, openLogStorage } from '@synod/log';
+import { type LogStorage, openLogStorage } from '@synod/log/internal';
 import { clusterOf } from '@synod/roles';
 import type { MemoryDisk } from '@synod/runtime';
 import type { StorageUnderTest, WriteProgress } from './recovery.js';

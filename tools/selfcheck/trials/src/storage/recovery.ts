@@ -1,5 +1,5 @@
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 
 /** The result of injecting one kind of fault into a node's storage, at every byte or disk operation. */
 export interface StorageTestResult {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { backUp } from '@synod/services';
-import { randomNumbers } from '@synod/spec';
-import { counted, thousands } from '@synod/tla';
+import { randomNumbers } from '@synod/spec/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import {
   countFault,
   createFindings,

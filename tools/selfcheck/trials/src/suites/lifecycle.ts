@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { LogStatus } from '@synod/log';
 import { connectStore, type StoreClient } from '@synod/services';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import {
   changeMembers,
   createFindings,

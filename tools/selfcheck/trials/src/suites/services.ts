@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { randomNumbers } from '@synod/spec';
-import { counted, thousands } from '@synod/tla';
+import { randomNumbers } from '@synod/spec/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import {
   countFault,
   createFindings,

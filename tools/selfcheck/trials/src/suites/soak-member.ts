@@ -3,7 +3,8 @@
 import { createInterface } from 'node:readline';
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { pinoLog } from '@synod/runtime';
-import { type MemberConfiguration, type RangeReply, type ServedStore, serveStore } from '@synod/services';
+import { type RangeReply, type ServedStore, serveStore } from '@synod/services';
+import type { MemberConfiguration } from '@synod/services/internal';
 import { type SoakData, soakKey, soakValue, writePasses } from '../workload/soak-data.js';
 
 export interface SoakTask {

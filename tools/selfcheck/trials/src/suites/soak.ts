@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connectStore, ServiceError, type StoreClient } from '@synod/services';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import {
   ensureEmptyDirectory,
   eventually,

@@ -18,16 +18,16 @@ import {
   unusedReason,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
+import { noColours } from '@synod/conformance/text';
 import {
   escapeInvisible,
   headline,
-  noColours,
   type SingleInstanceReport,
   withInstance,
-} from '@synod/conformance/text';
+} from '@synod/conformance/text/internal';
 import type { Project } from '@synod/models/internal';
-import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
-import { rejectOptions } from '@synod/tla/internal';
+import { formatError, InputError } from '@synod/tla';
+import { findJsonSyntaxError, rejectOptions } from '@synod/tla/internal';
 import {
   type Execution,
   eachRun,

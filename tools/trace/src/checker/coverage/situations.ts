@@ -1,10 +1,10 @@
 // Coverage for the Paxos and Raft kits. They have no state graph, so their validators count situations instead.
 
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
-import { type Colours, escapeInvisible, noColours } from '@synod/conformance/text';
+import { type Colours, noColours } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import type { Project } from '@synod/models/internal';
-import { counted, thousands } from '@synod/tla';
-import { rejectOptions } from '@synod/tla/internal';
+import { counted, rejectOptions, thousands } from '@synod/tla/internal';
 import type { TraceReport } from '@synod/validate';
 import { concludeTraces } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';

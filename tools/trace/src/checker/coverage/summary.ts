@@ -1,5 +1,5 @@
 import type { ActionCoverage, CoverageCount, CoverageReport, CoveredTrace } from '@synod/conformance';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 
 /** Returns the note for an action's row in the coverage table, or '' if the transition counts need no explanation. */
 export function actionNote(

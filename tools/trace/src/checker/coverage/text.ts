@@ -1,7 +1,8 @@
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { CoverageReport, MissingStep } from '@synod/conformance';
-import { type Colours, escapeInvisible, shorten } from '@synod/conformance/text';
-import { thousands } from '@synod/tla';
+import type { Colours } from '@synod/conformance/text';
+import { escapeInvisible, shorten } from '@synod/conformance/text/internal';
+import { thousands } from '@synod/tla/internal';
 import { plainTable } from '../../terminal/table.js';
 import { actionNote, percentText, tracesText } from './summary.js';
 

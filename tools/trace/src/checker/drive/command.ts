@@ -1,5 +1,5 @@
 import { type DenyOption } from '@synod/checklist/internal';
-import type { CoverageCriterion } from '@synod/conformance';
+import type { CoverageCriterion } from '@synod/conformance/internal';
 import type { Option } from 'commander';
 import {
   addSpecification,

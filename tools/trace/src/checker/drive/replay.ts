@@ -5,7 +5,8 @@ import {
   readExecution,
   replayCounterexample,
 } from '@synod/conformance/internal';
-import { type Colours, escapeInvisible, noColours, shorten } from '@synod/conformance/text';
+import { type Colours, noColours } from '@synod/conformance/text';
+import { escapeInvisible, shorten } from '@synod/conformance/text/internal';
 import type { Project } from '@synod/models/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';

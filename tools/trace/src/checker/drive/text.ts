@@ -1,8 +1,10 @@
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { DriveFailure, DriveReport } from '@synod/conformance';
-import { type Colours, divergenceText, firstMismatch } from '@synod/conformance/text';
+import { type Colours, divergenceText } from '@synod/conformance/text';
+import { firstMismatch } from '@synod/conformance/text/internal';
 import { eventsFlagText, otherEventsText } from '@synod/state-space/internal';
-import { type Place, thousands } from '@synod/tla';
+import type { Place } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 
 /** How many of the graph's transitions the implementation definitely took. */
 export interface TransitionCoverage {

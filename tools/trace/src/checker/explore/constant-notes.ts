@@ -1,5 +1,5 @@
-import { type Config, configValue, type EvaluationError } from '@synod/tla';
-import { RejectedValueError, sourceLineOf } from '@synod/tla/internal';
+import type { Config, EvaluationError } from '@synod/tla';
+import { configValue, RejectedValueError, sourceLineOf } from '@synod/tla/internal';
 
 /** Names the cfg lines of the constants that occur on the line of a type error and have the rejected value. */
 export function constantNotes(error: EvaluationError, config: Config): readonly string[] {

@@ -2,7 +2,7 @@ import type { Conclusion } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
 import { type CheckRun, type Phases, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { exitCodeOf } from '../../terminal/conclusion.js';
 import { terminalProgress } from '../../terminal/progress.js';
 import { notifySupervisor } from '../../terminal/supervisor.js';

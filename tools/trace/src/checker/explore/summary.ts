@@ -1,6 +1,6 @@
 import { type Check, describeCheck, uncheckedLines } from '@synod/checklist/internal';
 import { describeMemoryLimit, otherWarnings } from '@synod/explorer/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { alternatives } from './alternatives.js';
 import { countMismatch, isSampled, mainTrace, namesBySection, type Report } from './report.js';
 import { TlcFailure } from './tlc/failure.js';

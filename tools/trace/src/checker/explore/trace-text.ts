@@ -1,5 +1,5 @@
 import { falsePremises } from '@synod/compiler/internal';
-import { changesText, conjunctText, stateText } from '@synod/conformance/text';
+import { changesText, conjunctText, stateText } from '@synod/conformance/text/internal';
 import type {
   AlwaysPossibleResult,
   Loop,
@@ -8,7 +8,7 @@ import type {
   UnfairLoop,
   UnmatchedLine,
 } from '@synod/explorer';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import { type Colours, colours } from '../../terminal/display.js';
 import { mainTrace, perViolation, type Report } from './report.js';
 

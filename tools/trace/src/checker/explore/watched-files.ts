@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { loadSpecification } from '@synod/compiler/node/internal';
-import { specFile } from '@synod/tla/node';
+import { specFile } from '@synod/tla/node/internal';
 import type { ExploreFlags } from './flags.js';
 
 /**

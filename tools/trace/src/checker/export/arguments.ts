@@ -6,8 +6,8 @@ import {
   type Modules,
   type Occurrence,
   parseModule,
-  subexpressions,
 } from '@synod/compiler';
+import { subexpressions } from '@synod/compiler/internal';
 import type { OpenedModule } from '@synod/conformance/internal';
 import { isTuple, key, SynodError, TlaSet } from '@synod/tla';
 

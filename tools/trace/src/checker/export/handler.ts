@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import { compareGraphs, compareOperators } from '@synod/conformance/internal';
 import { chooseModels, folderOf, type ModelEntry, type Project } from '@synod/models/internal';
-import { InputError, thousands } from '@synod/tla';
-import { readManifest, verifyManifest } from '@synod/tla/node';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
+import { verifyManifest } from '@synod/tla/node';
+import { readManifest } from '@synod/tla/node/internal';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
 import { readExport } from '../open/tlc-export.js';

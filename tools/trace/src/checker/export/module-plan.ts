@@ -1,6 +1,8 @@
-import { type Expression, type Modules, type StepFormulas, subexpressions } from '@synod/compiler';
+import type { Expression, Modules, StepFormulas } from '@synod/compiler';
+import { subexpressions } from '@synod/compiler/internal';
 import type { OpenedModule } from '@synod/conformance/internal';
-import type { ExportedInstance, ExportPlan } from '@synod/tlc';
+import type { ExportPlan } from '@synod/tlc';
+import type { ExportedInstance } from '@synod/tlc/internal';
 import { containsExpression, definitionsOf, enumerateArguments } from './arguments.js';
 
 /**

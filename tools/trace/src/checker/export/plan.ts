@@ -8,7 +8,8 @@ import {
   openModel,
   type Project,
 } from '@synod/models/internal';
-import { labelKey, type TransitionSystem } from '@synod/spec';
+import type { TransitionSystem } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { key, product } from '@synod/tla';
 import type { Manifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel } from '@synod/tlc';

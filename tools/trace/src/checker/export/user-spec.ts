@@ -1,8 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { syntaxWarnings } from '@synod/compiler/internal';
 import { openModule } from '@synod/conformance/internal';
-import { thousands } from '@synod/tla';
-import { rejectOptions } from '@synod/tla/internal';
+import { rejectOptions, thousands } from '@synod/tla/internal';
 import { findTlc } from '@synod/tlc';
 import { warn } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';

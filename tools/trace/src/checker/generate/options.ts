@@ -1,4 +1,4 @@
-import type { CoverageCriterion, ObservationMode } from '@synod/conformance';
+import type { CoverageCriterion, ObservationMode } from '@synod/conformance/internal';
 import type { SpecificationOptions } from '../open/specification.js';
 
 /** Options of `synod generate`. */

@@ -1,14 +1,9 @@
 import { type Unchecked, uncheckedLines } from '@synod/checklist/internal';
-import type {
-  CoverageCriterion,
-  GeneratedSuite,
-  Model,
-  SpaceBehaviour,
-  UncoveredGoal,
-} from '@synod/conformance';
+import type { GeneratedSuite, Model, SpaceBehaviour, UncoveredGoal } from '@synod/conformance';
+import type { CoverageCriterion } from '@synod/conformance/internal';
 import { drivePolicy, modelChecklist, waiveExcludedSteps } from '@synod/conformance/internal';
 import { waiveDroppedGuards } from '@synod/state-space/internal';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { successJson } from '../../terminal/json-result.js';
 import { coverNoun, type GenerateCommandOptions } from './options.js';

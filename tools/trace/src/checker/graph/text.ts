@@ -1,5 +1,5 @@
 import type { GraphStatistics } from '@synod/conformance';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 

@@ -1,6 +1,7 @@
 // Finds out whether any result of a history could have depended on a write.
 import { inspect } from 'node:util';
-import { type HistoryEvent, type Model, type Operation, operationsOf } from '@synod/linearizable';
+import type { HistoryEvent, Model, Operation } from '@synod/linearizable';
+import { operationsOf } from '@synod/linearizable/internal';
 
 /** How a history uses its objects. */
 export interface Accesses {

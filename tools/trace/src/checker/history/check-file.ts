@@ -7,11 +7,10 @@ import {
   type HistoryText,
   type Model,
   modelFor,
-  modelNamed,
   readHistory,
   type Verdict,
 } from '@synod/linearizable';
-import { observeModel } from '@synod/linearizable/internal';
+import { modelNamed, observeModel } from '@synod/linearizable/internal';
 import { InputError } from '@synod/tla';
 import { isStackOverflow } from '@synod/tla/internal';
 import { readInputText } from '@synod/tla/node/internal';

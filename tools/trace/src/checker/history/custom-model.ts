@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Model, modelNamed, modelNames } from '@synod/linearizable';
+import type { Model } from '@synod/linearizable';
+import { modelNamed, modelNames } from '@synod/linearizable/internal';
 import { InputError } from '@synod/tla';
 
 /**

@@ -6,7 +6,7 @@ import {
   type Linearizable,
   type NotLinearizable,
 } from '@synod/linearizable';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import type { Colours } from '../../terminal/display.js';
 import type { HistoryResult } from './check-file.js';
 

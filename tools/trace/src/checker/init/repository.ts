@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { readTextSync } from '@synod/tla/node';
+import { readTextSync } from '@synod/tla/node/internal';
 
 /**
  * Returns the repository root, the only place where GitHub looks for workflows. Outside a repository, returns `dir`.

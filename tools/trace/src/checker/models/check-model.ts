@@ -3,7 +3,7 @@ import { type Check, Checklist, describeCheck, uncheckedLines } from '@synod/che
 import { otherWarnings } from '@synod/explorer/internal';
 import { InputError, parseConfig } from '@synod/tla';
 import { type Directive, didYouMean } from '@synod/tla/internal';
-import { readTextSync } from '@synod/tla/node';
+import { readTextSync } from '@synod/tla/node/internal';
 import { annotations, junitCase } from '../explore/ci-reports.js';
 import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { checkInTerminal } from '../explore/handler.js';

@@ -1,8 +1,8 @@
 // Validates the traces of a command that also checks models, and gives each run a row.
 import { Checklist, denyWaivers } from '@synod/checklist/internal';
-import { escapeInvisible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import { openProject } from '@synod/models/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { TraceReport } from '@synod/validate';
 import { concludeReports, type SkippedFile } from '@synod/validate/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';

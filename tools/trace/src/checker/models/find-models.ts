@@ -3,7 +3,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { InputError, type Place } from '@synod/tla';
 import { type Directives, parseDirectives } from '@synod/tla/internal';
-import { readTextSync } from '@synod/tla/node';
+import { readTextSync } from '@synod/tla/node/internal';
 import { walkFiles } from '@synod/validate/internal';
 import { isDirectory, isRegularFile } from '../../terminal/patterns.js';
 

@@ -1,5 +1,6 @@
 import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
-import type { Shard, ShardReport } from '@synod/validate';
+import type { ShardReport } from '@synod/validate';
+import type { Shard } from '@synod/validate/internal';
 import { filesOfShard } from '@synod/validate/internal';
 import { type ChildEnd, holdSignals, lastOutput, runChild } from '../../supervise.js';
 import { withOverridden } from '../../terminal/overridden.js';

@@ -3,7 +3,7 @@
 import { link } from '@synod/compiler/internal';
 import { loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, InputError, modelValue, parseConfig } from '@synod/tla';
-import { readTextSync } from '@synod/tla/node';
+import { readTextSync } from '@synod/tla/node/internal';
 import { moduleRemedy } from './find-models.js';
 
 const definedNames = new Map<string, ReadonlySet<string>>();

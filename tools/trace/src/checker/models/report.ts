@@ -2,7 +2,7 @@
 
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { ReportContent } from '@synod/page/internal';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import type { ShardReport, TraceReport } from '@synod/validate';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, wrapToTerminal } from '../../terminal/display.js';

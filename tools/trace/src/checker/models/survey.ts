@@ -2,9 +2,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import { InputError, parseConfig } from '@synod/tla';
-import { readTextSync, specFile } from '@synod/tla/node';
-import { referencedModules } from '@synod/tlc';
-import { extendedModules } from '@synod/tlc/internal';
+import { readTextSync, specFile } from '@synod/tla/node/internal';
+import { extendedModules, referencedModules } from '@synod/tlc/internal';
 import { isCompanionFile } from '@synod/validate/internal';
 import { exclusionTest, expandPatterns, isDirectory, isRegularFile } from '../../terminal/patterns.js';
 import {

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import type { ResultCache, Side } from '@synod/conformance/internal';
 import type { ModelEntry, Project } from '@synod/models/internal';
-import { cacheDirectory } from '@synod/tlc';
+import { cacheDirectory } from '@synod/tlc/internal';
 import { evictLeastRecentlyUsed } from '../../loader/eviction.js';
 
 /**

@@ -10,7 +10,8 @@ import {
 } from '@synod/conformance/internal';
 import { type ModelEntry, type Project, verifyFreshness } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
-import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
+import { type Manifest, readExportFile } from '@synod/tla/node';
+import { readManifest } from '@synod/tla/node/internal';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
 import { planExport } from '../export/plan.js';

@@ -7,7 +7,8 @@ import { didYouMean } from '@synod/conformance/internal';
 import { type PageContent, pageModels, pageText } from '@synod/page';
 import { storyModels } from '@synod/page/internal';
 import { logStories, stories } from '@synod/simulator';
-import { decodeText, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { decodeText } from '@synod/tla/internal';
 import { warn } from '../../terminal/display.js';
 import { paxosContent } from './paxos-run.js';
 

@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { type ValidatedTrace, withLoggedLine } from '@synod/page';
-import { decodeText, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { decodeText } from '@synod/tla/internal';
 
 /** The size limit for rereading a log to show its diverging line. */
 const maxLogBytes = 100_000_000;

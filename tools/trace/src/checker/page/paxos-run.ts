@@ -3,7 +3,7 @@ import type { PaxosView, TraceHeader } from '@synod/conformance/internal';
 import { openProject } from '@synod/models/internal';
 import { type PageContent, toValidatedTrace } from '@synod/page';
 import { isMapping } from '@synod/page/internal';
-import { readTextSync } from '@synod/tla/node';
+import { readTextSync } from '@synod/tla/node/internal';
 import { concludeTraces, hasObservedTrace, traceFiles } from '@synod/validate/internal';
 import { withOriginalLogLines } from './logged-lines.js';
 

@@ -4,7 +4,8 @@ import { loadModel } from '@synod/compiler/node/internal';
 import type { TraceReport } from '@synod/conformance';
 import { getOrCreate } from '@synod/conformance/internal';
 import { type CheckRun, strictVerdict } from '@synod/explorer/internal';
-import type { ModelSource, PageContent } from '@synod/page';
+import type { PageContent } from '@synod/page';
+import type { ModelSource } from '@synod/page/internal';
 import { toBehaviour } from '@synod/page/internal';
 import { formatError, InputError } from '@synod/tla';
 

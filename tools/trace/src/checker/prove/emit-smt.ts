@@ -2,7 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import type { TheoremResult } from '@synod/prover';
 import { type ProvedQuery, standaloneScript } from '@synod/prover/internal';
-import { describeFileError, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { describeFileError } from '@synod/tla/internal';
 
 export type SmtWriter = (module: string, theorem: TheoremResult, queries: readonly ProvedQuery[]) => void;
 

@@ -1,7 +1,7 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { ProofResult, TheoremResult } from '@synod/prover';
 import { verdictOf } from '@synod/prover/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { withOverridden } from '../../terminal/overridden.js';
 import type { UnprovedTheorem } from './bundled.js';
 import type { ProveFlags } from './flags.js';

@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { changesText, stateText } from '@synod/conformance/text';
+import { changesText, stateText } from '@synod/conformance/text/internal';
 import type { Counterexample } from '@synod/prover';
 import type { Place } from '@synod/tla';
 import { type Colours, terminalColumns, wrapToTerminal } from '../../terminal/display.js';

@@ -1,7 +1,7 @@
 // Reports to GitHub Actions: annotations on standard error, and the job summary. GitHub documents only standard output, but
 // its runner reads both streams, and standard output may hold JSON or be redirected.
 import { appendFileSync, statSync } from 'node:fs';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { workflowCommand, workspace } from './annotations.js';
 import { isGitHub } from './request.js';

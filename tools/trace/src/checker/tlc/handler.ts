@@ -1,8 +1,8 @@
 import { copyFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { bundledModulesForTlc, loadSpecification } from '@synod/compiler/node/internal';
-import { findTlc, runTlc } from '@synod/tlc';
-import { withScratch, writeFiles } from '@synod/tlc/internal';
+import { findTlc } from '@synod/tlc';
+import { runTlc, withScratch, writeFiles } from '@synod/tlc/internal';
 import { warn } from '../../terminal/display.js';
 
 /**

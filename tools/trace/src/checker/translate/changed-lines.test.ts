@@ -1,4 +1,4 @@
-import { decodeText } from '@synod/tla';
+import { decodeText } from '@synod/tla/internal';
 import { expect, it } from 'vitest';
 import { withChangedLines } from './changed-lines.js';
 

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { translateModule } from '@synod/compiler/node/internal';
 import { untilInterrupted } from '@synod/signals/internal';
-import { decodeText, describeFileError, formatError, InputError } from '@synod/tla';
-import { withExcerpt } from '@synod/tla/internal';
+import { formatError, InputError } from '@synod/tla';
+import { decodeText, describeFileError, withExcerpt } from '@synod/tla/internal';
 import { editFile } from '../../terminal/write-output.js';
 import { withChangedLines } from './changed-lines.js';
 

@@ -1,6 +1,6 @@
 // Keeps the text report short if many runs break the same rule.
 import type { TraceReport } from '@synod/conformance';
-import { placeText } from '@synod/conformance/text';
+import { placeText } from '@synod/conformance/text/internal';
 
 /**
  * The runs that get only a row, because a run with no more events explains their cause. Without a rule, nothing

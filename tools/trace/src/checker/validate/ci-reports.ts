@@ -2,23 +2,22 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, relative, sep } from 'node:path';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { Conjunct, TraceReport } from '@synod/conformance/internal';
+import { divergenceText, noColours } from '@synod/conformance/text';
 import {
   causalText,
   divergencePlace,
-  divergenceText,
   escapeInvisible,
   firstMismatch,
   headline,
   listedRuns,
   mismatchLabels,
   mismatchText,
-  noColours,
   type ReportPlace,
   remediesText,
   specText,
   violationsText,
   violationText,
-} from '@synod/conformance/text';
+} from '@synod/conformance/text/internal';
 import { type SkippedFile, uncheckedOf } from '@synod/validate/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { workflowCommand, workspace } from '../reports/annotations.js';

@@ -1,5 +1,5 @@
 import { type DenyOption } from '@synod/checklist/internal';
-import type { Shard } from '@synod/validate';
+import type { Shard } from '@synod/validate/internal';
 import {
   addSpecification,
   type CommandDefinition,

@@ -1,5 +1,5 @@
 import type { CoveredRange } from '@synod/conformance';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 
 /** Formats the slot range covered by the traces of one membership configuration, and what the validation had to assume. */
 export function coveredRangeText(covered: CoveredRange): string {

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Conclusion } from '@synod/checklist/internal';
-import { escapeInvisible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import type { Project } from '@synod/models/internal';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError } from '@synod/tla';

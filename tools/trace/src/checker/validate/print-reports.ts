@@ -2,18 +2,18 @@ import { parentPort } from 'node:worker_threads';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { standardInput, suspicionText } from '@synod/conformance/internal';
+import { divergenceText } from '@synod/conformance/text';
 import {
-  divergenceText,
   escapeInvisible,
   filesText,
   instancesText,
   shorten,
   violationsText,
   withInstance,
-} from '@synod/conformance/text';
+} from '@synod/conformance/text/internal';
 import type { ValidatedTrace } from '@synod/page';
 import type { ReportContent } from '@synod/page/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type ConcludedTraces, groupByDirectory } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';

@@ -1,5 +1,5 @@
 import type { TraceReport } from '@synod/conformance';
-import { escapeInvisible, filesText, recordsText } from '@synod/conformance/text';
+import { escapeInvisible, filesText, recordsText } from '@synod/conformance/text/internal';
 import type { SkippedFile } from '@synod/validate/internal';
 
 const maxFilesListed = 5;

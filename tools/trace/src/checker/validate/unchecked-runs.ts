@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import { type Unchecked, uncheckedLines, type Waiver } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
-import { escapeInvisible, filesText } from '@synod/conformance/text';
+import { escapeInvisible, filesText } from '@synod/conformance/text/internal';
 import { uncheckedOf } from '@synod/validate/internal';
 
 interface Line {

@@ -1,5 +1,6 @@
 import { untilInterrupted } from '@synod/signals/internal';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { printResult } from '../../terminal/json-result.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 

@@ -81,7 +81,7 @@ async function resolveTarget({ endpoints, config, ...files }: StoreOptions): Pro
     ...(tls && { tls }),
   };
   if (config === undefined) return { addresses: defaultAddresses, ...overrides };
-  const { clientConfiguration, readServerConfiguration } = await import('@synod/services');
+  const { clientConfiguration, readServerConfiguration } = await import('@synod/services/internal');
   const { addresses, options } = clientConfiguration(await readConfigFile(readServerConfiguration, config));
   return { addresses, ...options, ...overrides };
 }

@@ -1,6 +1,6 @@
 import type { Transaction } from '@synod/services';
-import { InputError, parseJson } from '@synod/tla';
-import { decodeUtf8, validText } from '@synod/tla/internal';
+import { InputError } from '@synod/tla';
+import { decodeUtf8, parseJson, validText } from '@synod/tla/internal';
 
 /** Parses a value from the command line. */
 export function parseValue(text: string, isBase64: boolean | undefined): string | Buffer {

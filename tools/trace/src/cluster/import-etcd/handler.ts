@@ -1,5 +1,6 @@
 import type { EtcdImport, EtcdImportOptions } from '@synod/services';
-import { counted, InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import { printResult } from '../../terminal/json-result.js';
 import { startInstructions } from '../member/force.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';

@@ -1,5 +1,5 @@
 import type { EtcdImportProgress } from '@synod/services';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import { terminalProgress } from '../../terminal/progress.js';
 
 /** In a file or a pipe, a phase prints its first and last line, and otherwise one line per interval. */

@@ -6,9 +6,9 @@ import type {
   WatchResponse,
 } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
-import { decodeText, InputError } from '@synod/tla';
-import { decodeUtf8 } from '@synod/tla/internal';
-import { readBytesSync } from '@synod/tla/node';
+import { InputError } from '@synod/tla';
+import { decodeText, decodeUtf8 } from '@synod/tla/internal';
+import { readBytesSync } from '@synod/tla/node/internal';
 import { printResult, resultJson, successJson } from '../../terminal/json-result.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import { bytesToJson, formatBytes, parseInteger, parseValue, readTransaction } from '../client/values.js';

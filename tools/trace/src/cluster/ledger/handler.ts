@@ -1,5 +1,5 @@
-import { inspectLogs } from '@synod/log';
-import { inspectLedger } from '@synod/runtime';
+import { inspectLogs } from '@synod/log/internal';
+import { inspectLedger } from '@synod/runtime/internal';
 import { resultJson, successJson } from '../../terminal/json-result.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';

@@ -1,7 +1,8 @@
-import type { StoredLog } from '@synod/log';
-import type { LedgerRecord, StoredEntry } from '@synod/roles';
-import type { inspectLedger } from '@synod/runtime';
-import { counted, thousands } from '@synod/tla';
+import type { StoredLog } from '@synod/log/internal';
+import type { LedgerRecord } from '@synod/roles';
+import type { StoredEntry } from '@synod/roles/internal';
+import type { inspectLedger } from '@synod/runtime/internal';
+import { counted, thousands } from '@synod/tla/internal';
 
 /** Longer values are truncated. */
 const maxValueLength = 60;

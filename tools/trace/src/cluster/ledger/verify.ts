@@ -1,8 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Backup, inspectLogs, openBackup, type StoredLog } from '@synod/log';
-import { inspectLedger } from '@synod/runtime';
-import { counted, thousands } from '@synod/tla';
+import type { Backup } from '@synod/log';
+import { inspectLogs, openBackup, type StoredLog } from '@synod/log/internal';
+import { inspectLedger } from '@synod/runtime/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import { resultJson } from '../../terminal/json-result.js';
 import { isUserError } from '../user-errors.js';
 import { formatName, tornWriteText } from './text.js';

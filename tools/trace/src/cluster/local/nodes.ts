@@ -82,7 +82,7 @@ export async function writeClusterConfig(
   content: { readonly cluster: string; readonly [field: string]: unknown },
 ): Promise<void> {
   try {
-    const { makeFolder } = await import('@synod/runtime');
+    const { makeFolder } = await import('@synod/runtime/internal');
     makeFolder(dir);
     if (existsSync(config) && parseClusterName(readFileSync(config, 'utf8')) !== content.cluster) {
       const message = `${config} already exists and was not written by ${command}. Specify another directory with --data.`;

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline/promises';
-import type { ForcedRecovery } from '@synod/log';
-import { counted, thousands } from '@synod/tla';
+import type { ForcedRecovery } from '@synod/log/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import { printResult } from '../../terminal/json-result.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';
 
@@ -19,7 +19,7 @@ export interface ForceOptions {
  */
 export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
-    const { forceNewCluster } = await import('@synod/log');
+    const { forceNewCluster } = await import('@synod/log/internal');
     const { id: node, data: dir, cluster, members } = await readMemberConfig(config, id);
     const survivor = { folder: dir, node, cluster, address: members[node] ?? '' };
     const dryRun = await forceNewCluster(survivor, true);

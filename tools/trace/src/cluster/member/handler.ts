@@ -1,5 +1,6 @@
 import type { LogStatus, MemberChange } from '@synod/log';
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { colours } from '../../terminal/display.js';
 import { printResult } from '../../terminal/json-result.js';
 import { terminalProgress } from '../../terminal/progress.js';

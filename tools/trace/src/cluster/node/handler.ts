@@ -32,7 +32,7 @@ async function run(
   logTo: (log: NodeLog) => void,
 ): Promise<0> {
   const runtime = await import('@synod/runtime');
-  const { tlsFilesFor } = await import('@synod/runtime/internal');
+  const { formatAddress, parseAddress, shortDigest, tlsFilesFor } = await import('@synod/runtime/internal');
   const { config, id, data, trace, dieAfter } = options;
   if (data === '') throw new InputError('options', '--data is empty: specify a data directory.');
   if (trace === '') throw new InputError('options', '--trace is empty: specify a directory.');
@@ -42,7 +42,7 @@ async function run(
     const message = `node ${id} is not in ${config}, which lists ${Object.keys(addresses).join(', ')}.`;
     throw new InputError('unknown-node', message);
   }
-  const listenAddress = options.listen === undefined ? listen?.[id] : runtime.parseAddress(options.listen);
+  const listenAddress = options.listen === undefined ? listen?.[id] : parseAddress(options.listen);
   if (options.listen !== undefined && listenAddress === undefined) {
     throw new InputError(
       'options',
@@ -59,7 +59,7 @@ async function run(
   const wal = await runtime.openLedger(data, {
     cluster: cluster.name,
     node: id,
-    configuration: runtime.shortDigest(cluster),
+    configuration: shortDigest(cluster),
   });
   const transport = runtime.tcpTransport({
     id,
@@ -83,9 +83,8 @@ async function run(
   // If compaction fails, so does the next sync, which stops the node.
   const compactionTimer = setInterval(() => void wal.compactIfLarge().catch(() => {}), compactionIntervalMs);
   defer(() => clearInterval(compactionTimer));
-  const listenNote =
-    listenAddress === undefined ? '' : `, listening on ${runtime.formatAddress(transport.address)}`;
-  console.log(`${id} of ${cluster.name} is ready at ${runtime.formatAddress(address)}${listenNote}`);
+  const listenNote = listenAddress === undefined ? '' : `, listening on ${formatAddress(transport.address)}`;
+  console.log(`${id} of ${cluster.name} is ready at ${formatAddress(address)}${listenNote}`);
   await untilStopped(node, options.withParent === true);
   return 0;
 }

@@ -1,4 +1,5 @@
-import { InputError, thousands } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { printResult } from '../../terminal/json-result.js';
 import { startInstructions } from '../member/force.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';

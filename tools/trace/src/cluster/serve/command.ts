@@ -1,5 +1,6 @@
 import type { LogLevel } from '@synod/runtime';
-import type { ElectionSettings, StoreSettings } from '@synod/services';
+import type { StoreSettings } from '@synod/services';
+import type { ElectionSettings } from '@synod/services/internal';
 import type { Command } from 'commander';
 import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import { logLevels } from '../log-levels.js';

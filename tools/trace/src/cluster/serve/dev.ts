@@ -3,8 +3,10 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join, resolve as resolvePath } from 'node:path';
 import { isatty } from 'node:tty';
-import type { formatLogLine, NodeLogLine } from '@synod/runtime';
-import type { ElectionSettings, StoreSettings } from '@synod/services';
+import type { NodeLogLine } from '@synod/runtime';
+import type { formatLogLine } from '@synod/runtime/internal';
+import type { StoreSettings } from '@synod/services';
+import type { ElectionSettings } from '@synod/services/internal';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 import { synodCommand } from '../../terminal/synod-command.js';
@@ -68,7 +70,7 @@ async function run(
   onReady: (children: readonly Child[]) => void,
 ): Promise<0> {
   const { config, members } = cluster;
-  const runtime = await import('@synod/runtime');
+  const runtime = await import('@synod/runtime/internal');
   const format = (line: JsonLogLine): string =>
     logFormat === 'json' ? JSON.stringify(line) : runtime.formatLogLine(...toFormatArgs(line));
   const onLogLine = leaderAnnouncer(
@@ -114,7 +116,7 @@ async function run(
 /** Returns each member's etcd address, on consecutive ports starting at `first`. @throws InputError */
 function etcdAddresses(
   first: string | undefined,
-  { parseAddress, formatAddress }: typeof import('@synod/runtime'),
+  { parseAddress, formatAddress }: typeof import('@synod/runtime/internal'),
 ): readonly string[] {
   if (first === undefined) return [];
   const address = parseAddress(first);

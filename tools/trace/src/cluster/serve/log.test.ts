@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatLogLine, textLog } from '@synod/runtime';
+import { formatLogLine, textLog } from '@synod/runtime/internal';
 import { afterEach, expect, it, vi } from 'vitest';
 import { root } from '../../../test/synod.js';
 

@@ -30,10 +30,11 @@ function serve(
   // Other commands exit when standard output fails. A member prints only a notice there, so it keeps running.
   process.stdout.removeAllListeners('error').on('error', () => {});
   return withUserErrors<0>(async () => {
-    const [services, { unavailableReason }, { pinoLog, textLog }] = await Promise.all([
+    const [services, { unavailableReason }, { pinoLog }, { textLog }] = await Promise.all([
       import('@synod/services'),
       import('@synod/services/internal'),
       import('@synod/runtime'),
+      import('@synod/runtime/internal'),
     ]);
     const configuration = await readMemberConfig(config, id);
     const { cluster, members, http } = configuration;

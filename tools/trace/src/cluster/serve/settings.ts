@@ -1,4 +1,5 @@
-import type { ElectionSettings, StoreSettings } from '@synod/services';
+import type { StoreSettings } from '@synod/services';
+import type { ElectionSettings } from '@synod/services/internal';
 import { InvalidArgumentError } from 'commander';
 
 /** The flags of `synod serve` for the store's settings. They have etcd's names. */

@@ -1,5 +1,5 @@
 import type { ServiceStatus } from '@synod/services';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Problem } from './problem.js';
 
 /**

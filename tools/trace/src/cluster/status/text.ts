@@ -1,6 +1,6 @@
 import type { LogStatus } from '@synod/log';
 import type { MemberReport, ServiceStatus } from '@synod/services';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';

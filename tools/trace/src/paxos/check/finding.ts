@@ -1,7 +1,7 @@
 import type { Divergence } from '@synod/conformance/internal';
-import type { ExplainedDivergence, SideNames } from '@synod/conformance/text';
+import type { ExplainedDivergence, SideNames } from '@synod/conformance/text/internal';
 import type { ModelEntry } from '@synod/models/internal';
-import { labelKey } from '@synod/spec';
+import { labelKey } from '@synod/spec/internal';
 import { difference, key, parseValue, type TlaSet, type TlaValue } from '@synod/tla';
 import { formatDifference } from '@synod/tlc-comparison/text/internal';
 import { colours } from '../../terminal/display.js';

@@ -8,7 +8,8 @@ import {
 } from '@synod/checklist/internal';
 import { reportedVerdict, type Side } from '@synod/conformance/internal';
 import { chooseModels, type ModelEntry, type Project } from '@synod/models/internal';
-import { counted, InputError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { jobPool } from '@synod/tla/node';
 import {
   keepArrayMethodsOutOfLine,

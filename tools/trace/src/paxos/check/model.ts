@@ -17,7 +17,7 @@ import {
   unpackSideResult,
   type Verdict,
 } from '@synod/conformance/internal';
-import type { ExplainedDivergence, SideNames } from '@synod/conformance/text';
+import type { ExplainedDivergence, SideNames } from '@synod/conformance/text/internal';
 import {
   folderOf,
   isTranscribed,

@@ -1,6 +1,6 @@
 // Prints the results of `synod check` for bundled models. The verdict on the formulas is already on the screen.
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { bestCounterexample, blamesCode, type Formulas, formulasText, isExplained } from './formulas.js';
 import type { Result } from './model.js';

@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import type { Result } from './model.js';

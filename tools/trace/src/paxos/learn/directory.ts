@@ -10,7 +10,7 @@ import {
   usedBy,
 } from '@synod/course/internal';
 import { InputError } from '@synod/tla';
-import { readTextSync } from '@synod/tla/node';
+import { readTextSync } from '@synod/tla/node/internal';
 
 /** The learner's copy of the course. */
 export class CourseDirectory {

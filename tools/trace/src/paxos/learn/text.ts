@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import { escapeInvisible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text/internal';
 import type { NumberedExercise } from '@synod/course/internal';
 import type { CourseDirectory } from './directory.js';
 import type { Result } from './grading.js';

@@ -6,7 +6,7 @@ import {
   openLivenessModel,
   type Project,
 } from '@synod/models/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { bundledChecklist } from '../../checker/open/bundled-checklist.js';
 import { colours } from '../../terminal/display.js';

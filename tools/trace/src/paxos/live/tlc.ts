@@ -1,9 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { cfgDroppingConjunct, type LivenessModel, type Project } from '@synod/models/internal';
-import { isComplete, SynodError } from '@synod/tla';
-import { exitMeaning, type Tlc } from '@synod/tlc';
-import { checkWithTlc, withScratch } from '@synod/tlc/internal';
+import { SynodError } from '@synod/tla';
+import { isComplete } from '@synod/tla/internal';
+import type { Tlc } from '@synod/tlc';
+import { checkWithTlc, exitMeaning, withScratch } from '@synod/tlc/internal';
 
 /** TLC's verdict on a model's liveness property, `Success`. */
 export type TlcVerdict = {

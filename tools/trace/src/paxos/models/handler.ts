@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { constantTexts, isTranscribed, type Project } from '@synod/models/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { colours } from '../../terminal/display.js';
 import { printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';

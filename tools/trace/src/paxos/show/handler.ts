@@ -1,8 +1,8 @@
 import { numberStates, stateValues, type TlcExport } from '@synod/conformance/internal';
-import { stateText } from '@synod/conformance/text';
+import { stateText } from '@synod/conformance/text/internal';
 import { chooseModels, openModel, type Project } from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import { findState } from '../../checker/graph/find-state.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 import { stateJson } from '../../terminal/divergence-json.js';

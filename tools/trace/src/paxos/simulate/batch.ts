@@ -2,14 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CoverageSuite, coverageSuite, reportTrace, type TraceReport } from '@synod/conformance';
 import { openBundled, typeScriptTarget } from '@synod/models/internal';
-import {
-  type FaultName,
-  type Protocol,
-  type Run,
-  type Schedule,
-  shrinkSchedule,
-  simulate,
-} from '@synod/simulator';
+import { type Protocol, type Run, type Schedule, shrinkSchedule, simulate } from '@synod/simulator';
+import type { FaultName } from '@synod/simulator/internal';
 import { InputError } from '@synod/tla';
 import { staleExportHook } from '../../checker/open/specification.js';
 import { openRunChecker, type RunChecker, serializeTrace, traceForValidation } from './conformance.js';

@@ -1,5 +1,5 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import { counted, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla/internal';
 import { bundledChecklist, graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
 import type { SimulationPlan } from './options.js';
 import type { TimedOutcome } from './seeds.js';

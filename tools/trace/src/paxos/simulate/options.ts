@@ -2,10 +2,11 @@ import { type DenyOption } from '@synod/checklist/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { chooseModels, type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type Cluster, clusterOf, type LearningMode, type Timing } from '@synod/roles';
-import { makeFolder } from '@synod/runtime';
-import { type FaultName, faultNames } from '@synod/simulator';
+import { makeFolder } from '@synod/runtime/internal';
+import { type FaultName, faultNames } from '@synod/simulator/internal';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
-import type { Shard, ShardReport } from '@synod/validate';
+import type { ShardReport } from '@synod/validate';
+import type { Shard } from '@synod/validate/internal';
 
 export interface SimulateOptions extends DenyOption {
   readonly seeds: string;

@@ -1,6 +1,6 @@
 import { type Checklist, type Conclusion, denyWaivers, uncheckedLines } from '@synod/checklist/internal';
 import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
-import { counted } from '@synod/tla';
+import { counted } from '@synod/tla/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { type Colours, colours } from '../../terminal/display.js';
 import type { ShrunkRun } from './batch.js';

@@ -4,15 +4,14 @@ import {
   type LogStory,
   logScheduleText,
   logStories,
-  logStorySchedule,
   narrateLogStory,
   narrateSchedule,
   narrateStory,
   type Story,
   scheduleText,
   stories,
-  storySchedules,
 } from '@synod/simulator';
+import { logStorySchedule, storySchedules } from '@synod/simulator/internal';
 import { InputError } from '@synod/tla';
 import { type Colours, colours, wrapToTerminal } from '../../terminal/display.js';
 import { plainList } from '../../terminal/table.js';

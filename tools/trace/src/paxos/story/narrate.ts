@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { evaluator, exploreEngine, type Modules, type PathState } from '@synod/compiler';
 import { namedValues, openEngine, type StateValues } from '@synod/conformance/internal';
-import { conjunctText } from '@synod/conformance/text';
+import { conjunctText } from '@synod/conformance/text/internal';
 import { findAction, toFalseConditions } from '@synod/explorer/internal';
 import {
   type Algorithm,

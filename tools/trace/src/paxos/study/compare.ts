@@ -6,15 +6,8 @@ import {
   type CheckedAlgorithm,
   type ModelEntry,
 } from '@synod/models/internal';
-import {
-  hasFailed,
-  queryResults,
-  replayStudy,
-  type StudyFailure,
-  type StudySystem,
-  studyMovesOf,
-  studyPrograms,
-} from '@synod/simulator';
+import { replayStudy, type StudyFailure, type StudySystem, studyPrograms } from '@synod/simulator';
+import { hasFailed, queryResults, studyMovesOf } from '@synod/simulator/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
 

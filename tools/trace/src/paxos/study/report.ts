@@ -5,7 +5,7 @@ import {
   algorithmProperties,
   type CheckedAlgorithm,
 } from '@synod/models/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { resultJson } from '../../terminal/json-result.js';

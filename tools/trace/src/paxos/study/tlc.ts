@@ -6,10 +6,11 @@ import {
   algorithmProperties,
   type CheckedAlgorithm,
 } from '@synod/models/internal';
-import { isComplete, SynodError } from '@synod/tla';
-import { readText } from '@synod/tla/node';
-import { exitMeaning, type Tlc } from '@synod/tlc';
-import { checkWithTlc, withScratch } from '@synod/tlc/internal';
+import { SynodError } from '@synod/tla';
+import { isComplete } from '@synod/tla/internal';
+import { readText } from '@synod/tla/node/internal';
+import type { Tlc } from '@synod/tlc';
+import { checkWithTlc, exitMeaning, withScratch } from '@synod/tlc/internal';
 
 /** The properties that can be expressed in TLA+. */
 const formulas = algorithmProperties.filter((property) => property !== 'AlwaysPossible');

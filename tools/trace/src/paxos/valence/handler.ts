@@ -8,7 +8,7 @@ import {
   type ValenceOptions,
 } from '@synod/explorer/internal';
 import { folderOf, type Project, readAlgorithms } from '@synod/models/internal';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type ResolvedModel, resolveModel } from '../../checker/explore/resolve-model.js';
 import { colours } from '../../terminal/display.js';
 import { terminalProgress } from '../../terminal/progress.js';

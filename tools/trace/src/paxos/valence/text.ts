@@ -7,7 +7,8 @@ import type {
   ValenceOutcome,
 } from '@synod/explorer/internal';
 import type { Lasso } from '@synod/liveness';
-import { key, thousands } from '@synod/tla';
+import { key } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { describeChanges, wrap } from '../story/narrate.js';
 import { type Report, stepLabels, type Variant } from './report.js';

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { type CoverageCriterion, generateBehaviours, openGraph } from '@synod/conformance';
+import { generateBehaviours, openGraph } from '@synod/conformance';
+import type { CoverageCriterion } from '@synod/conformance/internal';
 import type { StateGraph } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';

@@ -1,5 +1,5 @@
 import { basename, dirname, join, relative } from 'node:path';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { writeFiles } from '@synod/testing';
 import { expect, it } from 'vitest';
 import { filesOf } from '../../../src/checker/models/job.js';

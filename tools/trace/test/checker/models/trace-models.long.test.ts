@@ -1,6 +1,6 @@
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { randomNumbers } from '@synod/spec';
+import { randomNumbers } from '@synod/spec/internal';
 import { writeFiles } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
 import { checkTraces } from '../../../src/checker/models/check-traces.js';

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
+import { memoryNetwork, openLog } from '@synod/log';
+import { memoryLogDisk } from '@synod/log/internal';
 import { clusterOf } from '@synod/roles';
 import { fileTraces, memoryDisk, memoryNetwork as nodeNetwork, openLedger, startNode } from '@synod/runtime';
 import { settled, slowElections } from '@synod/testing';

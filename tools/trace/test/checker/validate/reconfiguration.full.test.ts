@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
+import { memoryNetwork, openLog } from '@synod/log';
+import { memoryLogDisk } from '@synod/log/internal';
 import { settled, slowElections } from '@synod/testing';
 import { validateTraces } from '@synod/validate';
 import { traceFiles } from '@synod/validate/internal';

@@ -2,7 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { InputError, outcomeReader, type TlcOutcome } from '@synod/tla';
-import { findTlc, runTlc, type Tlc } from '../../../../tlc/src/index.js';
+import { findTlc, type Tlc } from '../../../../tlc/src/index.js';
+import { runTlc } from '../../../../tlc/src/internal.js';
 import type { Model } from '../model.js';
 
 /** TLC, if it is installed: tests download nothing. Otherwise prints a warning, because the comparison is skipped. */

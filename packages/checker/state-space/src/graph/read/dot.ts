@@ -1,4 +1,5 @@
-import { GraphBuilder, IntList } from '@synod/spec';
+import { GraphBuilder } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { type DotSummary, InputError, type Place, readDotValues, type TlaValue } from '@synod/tla';
 import type { ExportedGraph, GraphSource } from '../exported-graph.js';
 import { createLabelReader, type LabelReader } from './labels.js';

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { type Chunks, parseValue } from '@synod/tla';
-import { readExportFile, readManifest } from '@synod/tla/node';
+import { readExportFile } from '@synod/tla/node';
+import { readManifest } from '@synod/tla/node/internal';
 import type { Signature } from '../../operators/table.js';
 import type { ParsedLabel } from '../exported-graph.js';
 

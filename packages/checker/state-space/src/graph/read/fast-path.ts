@@ -1,4 +1,5 @@
-import { hashOfKey, key, type RankedEntry, rankedSetOf, type TlaSet, type TlaValue } from '@synod/tla';
+import { key, type TlaSet, type TlaValue } from '@synod/tla';
+import { hashOfKey, type RankedEntry, rankedSetOf } from '@synod/tla/internal';
 
 /** A fast path for state graph lines in exactly the form that `graphLines` writes. It avoids a full JSON parse. */
 export interface GraphLineReader {

@@ -1,6 +1,5 @@
 import {
   type Chunks,
-  decodeText,
   type ErrorTrace,
   fromJson,
   InputError,
@@ -10,7 +9,7 @@ import {
   type TlaValue,
   type TraceStep,
 } from '@synod/tla';
-import { validText } from '@synod/tla/internal';
+import { decodeText, validText } from '@synod/tla/internal';
 import type { ExportedGraph, GraphSource, ParsedLabel } from '../exported-graph.js';
 import { createBehaviourGraphBuilder } from './error-traces.js';
 import {

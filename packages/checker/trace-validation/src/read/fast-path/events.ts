@@ -1,7 +1,7 @@
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import type { Observation, Pattern } from '@synod/state-space/internal';
-import { ByteMemo, type ByteSpan, hashBytes, type Json, type Place } from '@synod/tla';
-import { decodeUtf8, droppedPaths } from '@synod/tla/internal';
+import { type Json, type Place } from '@synod/tla';
+import { ByteMemo, type ByteSpan, decodeUtf8, droppedPaths, hashBytes } from '@synod/tla/internal';
 import { readPattern } from '../../pattern/read.js';
 import type { EventParameters, EventPayload, TraceEvent } from '../../trace.js';
 import { entryOverhead } from '../bounded-cache.js';

@@ -1,4 +1,4 @@
-import type { ByteSpan } from '@synod/tla';
+import type { ByteSpan } from '@synod/tla/internal';
 
 // Locates the parts of a JSON line in its bytes without parsing them. The parts are not validated: callers look them up
 // in a cache of previously parsed values.

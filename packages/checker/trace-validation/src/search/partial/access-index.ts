@@ -2,10 +2,9 @@
 // columns are the known scalars of its keys, and two accesses may overlap if they agree in the columns that both have.
 // Only hashes are stored: a collision makes two events dependent, which is safe.
 import type { Access, Footprint } from '@synod/compiler/internal';
-import { IntList } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import { getOrCreate } from '@synod/state-space/core/internal';
-import { hashOfKey } from '@synod/tla';
-import { forEachScalar } from '@synod/tla/internal';
+import { forEachScalar, hashOfKey } from '@synod/tla/internal';
 import { partitionPoint } from '../../order.js';
 import type { Matcher } from '../matcher.js';
 import type { Cut } from '../search.js';

@@ -1,4 +1,4 @@
-import { IntList, TupleTable } from '@synod/spec';
+import { IntList, TupleTable } from '@synod/spec/internal';
 import { isStressTest, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import { type Attempt, type Cut, cutSize, type SearchNode, type Walk } from '../search.js';
 import type { PartialOrderSuccessors } from './partial-order-successors.js';

@@ -1,4 +1,4 @@
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import { isStressTest, limitError, renewalOf } from '@synod/state-space/core/internal';
 import type { Matcher } from '../matcher.js';
 import {

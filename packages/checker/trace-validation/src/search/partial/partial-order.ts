@@ -1,4 +1,4 @@
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import { getOrCreate, once, renewalOf } from '@synod/state-space/core/internal';
 import { InputError } from '@synod/tla';
 import { inStoredOrder, type PartialOrder } from '../../order.js';

@@ -1,4 +1,4 @@
-import { TupleTable } from '@synod/spec';
+import { TupleTable } from '@synod/spec/internal';
 import { DeadlineError, limitError } from '@synod/state-space/core/internal';
 import type { Matcher } from '../matcher.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from '../search.js';

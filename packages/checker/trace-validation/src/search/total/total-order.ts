@@ -1,4 +1,4 @@
-import { IntList } from '@synod/spec';
+import { IntList } from '@synod/spec/internal';
 import type { TraceEvent } from '../../trace.js';
 import type { Matcher } from '../matcher.js';
 import {

@@ -1,10 +1,5 @@
-import {
-  backoffDelay,
-  defaultTiming,
-  type IdentityGreeting,
-  isSameGreeting,
-  type NodeId,
-} from '@synod/roles';
+import type { IdentityGreeting, NodeId } from '@synod/roles';
+import { backoffDelay, defaultTiming, isSameGreeting } from '@synod/roles/internal';
 import { RuntimeError } from '../../error.js';
 import { type Address, formatAddress } from '../address.js';
 import type { PeerChannel } from '../sender.js';

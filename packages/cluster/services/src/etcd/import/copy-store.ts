@@ -1,4 +1,4 @@
-import { recoveryIndexGap } from '@synod/log';
+import { recoveryIndexGap } from '@synod/log/internal';
 import { hasCode, ServiceError } from '../../protocol/errors.js';
 import { createStateMachine, type SessionStateMachine } from '../../state/machine.js';
 import { SessionTable } from '../../state/sessions.js';

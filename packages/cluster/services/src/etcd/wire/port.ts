@@ -1,12 +1,13 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { type Address, formatAddress, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { type Address, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
 import {
   clientCertificateProblem,
   connectionLimiter,
   createRateLimitedLog,
   credentials,
+  formatAddress,
   tlsServer,
 } from '@synod/runtime/internal';
 import { Connections } from './connections.js';

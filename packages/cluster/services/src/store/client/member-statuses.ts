@@ -1,5 +1,5 @@
 import { connectLog, type LogStatus } from '@synod/log';
-import type { ChannelOptions } from '@synod/runtime';
+import type { ChannelOptions } from '@synod/runtime/internal';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import {
   createDialer,

@@ -1,4 +1,4 @@
-import { throttleChunks } from '@synod/log';
+import { throttleChunks } from '@synod/log/internal';
 import { encodeData } from '../../protocol/data.js';
 import { CommandRejectedError } from '../../protocol/errors.js';
 import { maxResultBytes } from '../../protocol/messages.js';

@@ -1,4 +1,4 @@
-import { defaultTiming } from '@synod/roles';
+import { defaultTiming } from '@synod/roles/internal';
 import type { Move } from '../../paxos/run.js';
 import {
   crash,

@@ -1,4 +1,5 @@
-import { type NodeId, safeValue } from '@synod/roles';
+import type { NodeId } from '@synod/roles';
+import { safeValue } from '@synod/roles/internal';
 import { crash, deliverRequests, deliverResponses, lose, prepare, propose, storyCluster } from '../script.js';
 import { claim, moves, type Part, prose, type Story } from '../story.js';
 

@@ -3,7 +3,8 @@
 import { usedBuiltins } from '@synod/compiler/internal';
 import { needsJavaOverride } from '@synod/compiler/node/internal';
 import { type Job, type PhaseResults, runPhases } from '@synod/explorer/internal';
-import { formatError, thousands } from '@synod/tla';
+import { formatError } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { failed } from './failure.js';
 import { needsOneThread } from './limits.js';
 

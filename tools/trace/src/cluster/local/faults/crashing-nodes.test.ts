@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeEntry, encodeLedgerHeader, type LedgerRecord } from '@synod/roles';
+import type { LedgerRecord } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader } from '@synod/roles/internal';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createWalChecker } from './crashing-nodes.js';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { readLedger } from '@synod/roles';
-import { ledgerFile } from '@synod/runtime';
+import { readLedger } from '@synod/roles/internal';
+import { ledgerFile } from '@synod/runtime/internal';
 import type { NodeCommandOptions } from '../../node/command.js';
 import type { LocalCluster } from '../nodes.js';
 import type { Child } from '../processes.js';

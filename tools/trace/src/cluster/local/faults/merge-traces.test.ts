@@ -1,4 +1,5 @@
-import { clusterOf, traceHeader } from '@synod/roles';
+import { clusterOf } from '@synod/roles';
+import { traceHeader } from '@synod/roles/internal';
 import { describe, expect, it } from 'vitest';
 import { mergeTraces } from './merge-traces.js';
 

@@ -1,4 +1,4 @@
-import { type TraceHeader } from '@synod/roles';
+import type { TraceHeader } from '@synod/roles/internal';
 
 /**
  * Merges the nodes' traces of one Paxos instance. The constant `Value` becomes the set of values in 2a and 2b messages: no

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { LogError } from '@synod/log';
-import { randomNumbers } from '@synod/spec';
-import { counted, thousands } from '@synod/tla';
+import { randomNumbers } from '@synod/spec/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import { type Outcomes, withCheckedMembers } from './check-members.js';
 import { createMembers, type Members } from './members.js';
 import { killAndPauseUntil } from './nemesis.js';

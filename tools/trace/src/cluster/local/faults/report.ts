@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 
 /** The options of all fault-injection tests that run real processes. */
 export interface FaultTestOptions {

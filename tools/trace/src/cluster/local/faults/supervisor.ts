@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { makeFolder } from '@synod/runtime';
+import { makeFolder } from '@synod/runtime/internal';
 import { InputError } from '@synod/tla';
 import { type Child, type Exit, stopChildren } from '../processes.js';
 

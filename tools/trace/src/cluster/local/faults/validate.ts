@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
 import { readTrace, reportTrace } from '@synod/conformance/internal';
-import { headline } from '@synod/conformance/text';
+import { headline } from '@synod/conformance/text/internal';
 import { openProject, typeScriptTarget } from '@synod/models/internal';
 import { validateLog } from '@synod/monitors/internal';
 import { stepChecker } from '@synod/validate/internal';

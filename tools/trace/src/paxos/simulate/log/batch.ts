@@ -1,6 +1,8 @@
 import { newWindow as createLogValidator, type Problem } from '@synod/multipaxos';
-import { type Cluster, quorumSystem } from '@synod/roles';
-import { type FaultName, type LogEvent, type LogProtocol, type LogRun, simulateLog } from '@synod/simulator';
+import type { Cluster } from '@synod/roles';
+import { quorumSystem } from '@synod/roles/internal';
+import { type LogEvent, type LogProtocol, type LogRun, simulateLog } from '@synod/simulator';
+import type { FaultName } from '@synod/simulator/internal';
 import { addTallies, type BatchResult, type Tally, writeTrace } from '../batch.js';
 import type { Seeds } from '../options.js';
 

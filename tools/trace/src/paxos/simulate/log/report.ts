@@ -1,6 +1,6 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { LogRun, LogSchedule } from '@synod/simulator';
-import { thousands } from '@synod/tla';
+import { thousands } from '@synod/tla/internal';
 import { conclusionJson } from '../../../terminal/conclusion.js';
 import { type Colours, wrapToTerminal } from '../../../terminal/display.js';
 import type { ShrunkRun } from '../batch.js';
