@@ -1,6 +1,6 @@
 //! Directed runs that reproduce three bugs of OmniPaxos 0.2.4. The README has their conditions.
 
-use crate::cluster::{config, Cluster, Command};
+use crate::cluster::{Cluster, Command, config};
 
 /// A follower that catches up loses decided entries from its snapshot.
 pub fn delta_snapshot(cluster: &mut Cluster) {

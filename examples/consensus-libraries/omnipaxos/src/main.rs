@@ -11,9 +11,9 @@ use std::fs::File;
 use std::io::Write;
 use std::sync::atomic::Ordering;
 
-use omnipaxos::messages::{sequence_paxos::PaxosMsg, Message};
+use omnipaxos::messages::{Message, sequence_paxos::PaxosMsg};
 
-use cluster::{config, Cluster, Command, USE_SNAPSHOTS};
+use cluster::{Cluster, Command, USE_SNAPSHOTS, config};
 
 const STEPS: u64 = 20_000;
 

@@ -7,9 +7,9 @@ use std::fmt::Debug;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::Write;
 
+use omnipaxos::ClusterConfig;
 use omnipaxos::ballot_leader_election::Ballot;
 use omnipaxos::storage::{Entry, Storage, StorageResult};
-use omnipaxos::ClusterConfig;
 
 pub struct PaxosObserver<W> {
     node: u64,

@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 use std::fs::File;
 
 use protobuf::Message as _;
-use raft::prelude::*;
 use raft::StateRole;
+use raft::prelude::*;
 
+use crate::Counters;
 use crate::disk::{Change, Disk};
 use crate::observer::Observer;
-use crate::Counters;
 
 struct PendingWrite {
     change: Change,
