@@ -49,7 +49,7 @@ export interface Demand {
 export const noDemand: Demand = { dataBytes: 0, sessionBytes: 0, resultBytes: 0, exceedsCapacity: false };
 
 /**
- * Heap memory, measured on Node 20 and rounded up. It includes the expiry timer, the temporary copy for a snapshot
+ * Heap memory, measured and rounded up. It includes the expiry timer, the temporary copy for a snapshot
  * and, for a detached lease, its session and the set of its keys. A result also takes its own length.
  */
 export const overheadBytes = { session: 768, detachedLease: 1280, result: 256 } as const;

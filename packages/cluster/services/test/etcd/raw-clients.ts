@@ -13,7 +13,7 @@ import { grpcMethods } from '../../src/etcd/wire/methods.js';
 
 export function openSession(url: string, options: SecureClientSessionOptions = {}): ClientHttp2Session {
   const session = connect(url, { maxSessionMemory: 2000, ...options }).on('error', () => {});
-  // A test may end inside one of the session's own callbacks, where `destroy` corrupts the heap of Node 20.
+  // A test may end inside one of the session's own callbacks, where `destroy` is not safe.
   onTestFinished(() => turn().then(() => session.destroy()));
   return session;
 }

@@ -25,7 +25,7 @@ function sessionOptions({ maxCallsPerConnection }: PortLimits): object {
 const connectionWindowBytes = 16_777_216;
 
 /**
- * Node 20 and 22 keep counting the unsent data of a cancelled stream against `maxSessionMemory`, and would eventually
+ * Node 26.1 keeps counting the unsent data of a cancelled stream against `maxSessionMemory`, and would eventually
  * refuse every new stream. After this many bytes, a graceful GOAWAY moves the client to a new connection.
  */
 const maxAbandonedBytes = 67_108_864;
@@ -77,7 +77,7 @@ export function http2Server(limits: PortLimits, handle: RequestHandler): HttpSer
 
 /**
  * Node closes or destroys a session from within nghttp2's callbacks, on a GOAWAY or a protocol error. If more frames
- * follow in the same read, Node 20 corrupts its heap and Node 22 aborts. So the shutdown is deferred with `setImmediate`.
+ * follow in the same read, that has corrupted Node's heap, which no test can rule out. So the shutdown is deferred.
  */
 function deferShutdown(state: Session): void {
   const { session } = state;
@@ -147,7 +147,7 @@ function limitPings(state: Session): void {
  *
  * The PING doubles as a header timeout: Node does not report an unfinished header block, but such a block keeps the client
  * from sending the acknowledgement. The PING also detects sessions that nghttp2 has ended for a protocol error, which
- * Node 20 neither reports nor closes.
+ * Node may neither report nor close.
  */
 function superviseLiveness(state: Session): void {
   const { session, connection } = state;
