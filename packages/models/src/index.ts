@@ -6,12 +6,10 @@
 
 export { impliedActionsOf } from './implied-actions.js';
 export {
-  type CheckedLivenessModel,
   cfgDroppingConjunct,
   checkLivenessModel,
   chooseLivenessModels,
   type LivenessModel,
-  type LivenessModelEntry,
   openLivenessModel,
 } from './live.js';
 export { majorities, subsets } from './majorities.js';
@@ -54,7 +52,6 @@ export {
   isTranscribed,
   modulesUnder,
   specificationsOf,
-  type Transcription,
   type TranscriptionName,
   transcribedModules,
   transcribedPackages,

@@ -20,11 +20,9 @@ export {
   type CallPath,
   callPaths,
   eventsOption,
-  type NamedEvent,
   withCallPathLabels,
 } from './events/call-paths.js';
 export { type DroppedGuards, droppedGuards } from './events/dropped-guards.js';
-export type { LostGuard } from './events/lost-guards.js';
 export { namedSets, otherNames } from './events/named-sets.js';
 export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
 export { eventRanges } from './events/ranges.js';
@@ -64,7 +62,7 @@ export {
   withSuccessorQuery,
 } from './plan/query/operators.js';
 export { maxTuples, type ParameterRange } from './ranges/enumerate.js';
-export type { AbstractStep, Condition } from './refinement/abstract-step.js';
+export type { AbstractStep } from './refinement/abstract-step.js';
 export type { Failure } from './refinement/failure.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
@@ -78,7 +76,7 @@ export { checkAssumptions } from './search/failure.js';
 export { heapLimit, machineMemory } from './search/memory.js';
 export { defaultDepth, type TlcValues, takeWalks } from './search/simulate.js';
 export { graphOfWalks } from './search/state-graph.js';
-export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
+export { exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
 export { Turn } from './search/turns.js';
 export {

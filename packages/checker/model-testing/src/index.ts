@@ -7,7 +7,7 @@
 
 export { randomBehaviour } from './behaviour/random.js';
 export { concludeCoverage } from './coverage/conclusion.js';
-export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
+export { type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export type {
   ActionCoverage,
   CoverageCount,
@@ -45,11 +45,6 @@ export {
   type GenerateOptions,
   generateBehaviours,
 } from './generate/generate.js';
-export { type CoverageCriterion, coverageCriteria, type UncoveredGoal } from './generate/goals.js';
-export {
-  type ObservationMode,
-  observationModes,
-  type TraceTextOptions,
-  traceTexts,
-} from './generate/write-traces.js';
+export { type CoverageCriterion, type UncoveredGoal } from './generate/goals.js';
+export { type ObservationMode, type TraceTextOptions, traceTexts } from './generate/write-traces.js';
 export { generateTypes } from './types/generate-types.js';

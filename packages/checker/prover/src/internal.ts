@@ -5,5 +5,5 @@
  */
 
 export { provePolicy, theoremCheck } from './checklist.js';
-export { type ModuleProof, proveModule, verdictOf } from './module.js';
+export { proveModule, verdictOf } from './module.js';
 export { type ProvedQuery, standaloneScript } from './smt/script.js';

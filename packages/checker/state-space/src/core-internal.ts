@@ -14,7 +14,7 @@ export { getOrCreate, memoize, once } from './memoize.js';
 export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
 export { oneOf } from './one-of.js';
 export { ArrayStarts, hasArrays, isArraySample } from './space/array-starts.js';
-export { type GraphSpaceOptions, graphSpace, matchingLabelMask } from './space/graph.js';
+export { graphSpace, matchingLabelMask } from './space/graph.js';
 export { countAmbiguous, interpretations } from './space/interpretations.js';
 export { Obligations } from './space/obligations.js';
 export {

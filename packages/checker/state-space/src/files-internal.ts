@@ -5,12 +5,5 @@
  * @packageDocumentation
  */
 
-export {
-  type FileReference,
-  graphBytes,
-  pathOf,
-  readConfig,
-  readConfigText,
-  standardInput,
-} from './model/files.js';
+export { type FileReference, graphBytes, pathOf, readConfigText, standardInput } from './model/files.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';

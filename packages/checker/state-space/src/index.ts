@@ -15,12 +15,9 @@ export type {
   GraphKind,
   GraphKnowledge,
   GraphSource,
-  ParsedLabel,
-  RunCounts,
 } from './graph/exported-graph.js';
-export type { GraphDocument, GraphHeader, GraphStateLine, GraphStepLine } from './graph/format.js';
 export { type Numbering, numberStates } from './graph/numbering.js';
-export { type RecognisedGraph, readGraph, readGraphAs, recogniseGraph } from './graph/read/any-format.js';
+export { readGraph } from './graph/read/any-format.js';
 export { readDotGraph } from './graph/read/dot.js';
 export { readPrintedTraces } from './graph/read/error-traces.js';
 export { createLabelReader } from './graph/read/labels.js';
@@ -38,29 +35,14 @@ export {
   waiveUnsentNames,
   wasLogged,
 } from './model/event-checks.js';
-export {
-  type DefaultNaming,
-  type EventFacts,
-  eventsFlagText,
-  eventsOptionText,
-  inBothForms,
-} from './model/event-facts.js';
-export {
-  engineModel,
-  growthOf,
-  type ModelOfOptions,
-  modelOf,
-  modulesModel,
-  specSpace,
-} from './model/from-spec.js';
+export { eventsFlagText, eventsOptionText, inBothForms } from './model/event-facts.js';
+export { growthOf, type ModelOfOptions, modelOf, modulesModel, specSpace } from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
 export {
   checkHeader,
-  compiledEngine,
   extendedModules,
   type OpenedEngine,
   type OpenedModule,
-  openedModule,
   writesRegisters,
 } from './model/module.js';
 export {
@@ -103,7 +85,6 @@ export {
   operatorTable,
   type Signature,
 } from './operators/table.js';
-export { compiledSpace, type EngineSpaceOptions } from './space/compiled.js';
 export { type ExplainGuards, type Guards, guardsOf, type StatePart } from './space/guards.js';
 export { matchesQuery } from './space/query.js';
 export type {
@@ -113,13 +94,11 @@ export type {
   LabelledStates,
   NextLabels,
   NoStepReason,
-  PropertyMonitor,
   SpaceProperty,
   SpaceStep,
   StateInvariant,
   StateSpace,
   StepQuery,
-  Unbounded,
 } from './space/state-space.js';
 export { modelSpace } from './space/typescript.js';
 export { explainCheck } from './space/violations.js';

@@ -5,12 +5,11 @@
  * @packageDocumentation
  */
 
-export { type EngineFiles, openEngine, openModule } from './engine/open.js';
+export { openEngine, openModule } from './engine/open.js';
 export * from './files-internal.js';
 export { openExportDirectory, type TlcExportSource } from './graph/read/export-directory.js';
-export { type OpenModelOptions, openGraphModel } from './model/from-graph.js';
+export { type OpenModelOptions } from './model/from-graph.js';
 export {
-  type EventsOption,
   type ModelOptions,
   type ModelSettings,
   modelOptionKinds,
@@ -21,10 +20,7 @@ export {
   openSpecification,
   resolveModel,
   type SpecificationSource,
-  type SpecModelOptions,
-  toSpecOptions,
 } from './model/open-specification.js';
-export { checkFileOptions } from './model/source-options.js';
 export { eventLines, inOneLine } from './program/event-text.js';
 export { describeGrowth } from './program/growth.js';
 export { UnreadableValue } from './program/object-contents.js';

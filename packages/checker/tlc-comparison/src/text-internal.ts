@@ -5,10 +5,4 @@
  * @packageDocumentation
  */
 
-export {
-  differenceText,
-  differenceTitle,
-  type ExplainedDivergence,
-  formatDifference,
-  type SideNames,
-} from './explain/format.js';
+export { type ExplainedDivergence, formatDifference, type SideNames } from './explain/format.js';

@@ -24,12 +24,6 @@ export function eventCount(trace: Trace): number {
   return trace.log?.length ?? trace.events.length;
 }
 
-/** Whether any event records the value of a parameterless operator (its `derived` field). */
-export function observesOperators(trace: Trace): boolean {
-  const payloads = trace.log?.said ?? trace.events;
-  return payloads.some(({ derived }) => derived.size > 0);
-}
-
 /** Serializes a trace: the header, then one line per event. Undefined fields are omitted. */
 export function traceLines({ header, events }: Trace): readonly string[] {
   const { spec, constants, model, init, hidden, repeatable, order } = header;

@@ -15,19 +15,18 @@ export {
   gapText,
   isMidRun,
   observationJson,
-  observesOperators,
   parametersJson,
   payloadJson,
 } from './events.js';
 export { eventReport, explainTrace } from './explain/explain.js';
-export { boundHint, corruptLineReason, outOfBoundsReason } from './explain/inconclusive.js';
+export { corruptLineReason } from './explain/inconclusive.js';
 export { shrinkTrace } from './explain/shrink.js';
 export { suggestHidden } from './explain/suggest.js';
 export { explainViolation } from './explain/violation.js';
 export { LineOrderChecker, lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
-export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
+export { readMappedLog, streamMappedBatches } from './mapping/read-log.js';
 export {
   type EventOrder,
   nextEvents,
@@ -38,7 +37,6 @@ export {
 } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';
-export { assertSingleRun } from './partition/single-run.js';
 export { InstanceValidator } from './partition/validator.js';
 export { keepingAnyJson } from './pattern/any-json.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
@@ -128,14 +126,7 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './run/report-run.js';
-export {
-  followTrace,
-  type IncrementalValidator,
-  type RunValidation,
-  type SearchContext,
-  type Validation,
-  validateTrace,
-} from './run/validate.js';
+export { type RunValidation, type Validation, validateTrace } from './run/validate.js';
 export {
   checkSafety,
   heldInvariants,
@@ -155,7 +146,7 @@ export {
 export { anyStep, Matcher } from './search/matcher.js';
 export { searchOptionKinds } from './search/options.js';
 export { commutativity } from './search/partial/commutativity.js';
-export { maximalAmong, maximalCuts } from './search/partial/partial-order.js';
+export { maximalCuts } from './search/partial/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { timeoutError } from './search/search.js';
 export { clockSum, hasClocks } from './stamps.js';
@@ -163,22 +154,4 @@ export type { EventArchive } from './stream/history.js';
 export type { StreamValidator } from './stream/run-validator.js';
 export { maxKeptEvents, maxWholeEvents } from './stream/sizes.js';
 export * from './text-internal.js';
-export { narrowOrder } from './time-order.js';
-export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';
-export {
-  cutOf,
-  parseReachedCut,
-  type ReachedCut,
-  type TlcMaximalCut,
-  type TlcOutcome,
-  tlcOutcome,
-} from './tlc/reached-cuts.js';
-export type {
-  EventLog,
-  EventParameters,
-  EventPayload,
-  ExactTimes,
-  SkippedLines,
-  Trace,
-  TraceEvent,
-} from './trace.js';
+export type { EventParameters, EventPayload, ExactTimes, SkippedLines, Trace, TraceEvent } from './trace.js';

@@ -17,5 +17,4 @@ export type { Condition, Rule } from './mapping/rule.js';
 export type { Template, TemplateContext } from './mapping/template.js';
 export type { Reading, Unreadable } from './mapping/unreadable.js';
 export { readExecutionSync } from './read/any-format-sync.js';
-export { traceSchema } from './read/json-schema.js';
 export { TraceParser } from './read/parser.js';

@@ -9,7 +9,6 @@ export { causalText, orderDependence, suspicionText, untriedPasses } from './tex
 export {
   cutText,
   divergenceText,
-  orderedMismatches,
   remediesText,
   ruleText,
   shrunkTitle,
@@ -20,9 +19,7 @@ export {
 export { shortFileNames } from './text/event-list.js';
 export { lastChangeText, readsText } from './text/failure.js';
 export {
-  contradictsInit,
   divergencePlace,
-  eventText,
   filesText,
   firstMismatch,
   headline,
@@ -39,8 +36,8 @@ export {
   type SingleInstanceReport,
   withInstance,
 } from './text/instances.js';
-export { type LaneRow, laneRows, lanesText } from './text/lanes.js';
+export { laneRows } from './text/lanes.js';
 export { escapeInvisible, shorten } from './text/layout.js';
 export { mismatchText } from './text/mismatch.js';
 export { recordsText } from './text/records.js';
-export { readState, reportedStateText, setDifference, stateDifferences, traceText } from './text/values.js';
+export { traceText } from './text/values.js';

@@ -12,12 +12,8 @@ export type { ApplicationFormat } from './member/format.js';
 export { type MemoryLogDisk, memoryLogDisk } from './memory-store.js';
 export { openServiceLog, reclaimSpace } from './open-log.js';
 export { retainFile } from './recovery/files.js';
-export type { CommandRun, RecoveryNotes } from './recovery/journal.js';
-export {
-  type Compaction,
-  type RecoveryHost,
-  RecoveryPoint,
-} from './recovery/recovery-point.js';
+export type { RecoveryNotes } from './recovery/journal.js';
+export { RecoveryPoint } from './recovery/recovery-point.js';
 export type { ApplicationOptions } from './service-options.js';
 export { throttleChunks } from './snapshots/chunks.js';
 export type { LogMetrics } from './status.js';

@@ -23,7 +23,7 @@ export interface LearnerState {
   readonly proposing: boolean;
 }
 
-export const newLearner: LearnerState = {
+const newLearner: LearnerState = {
   votes: new Map(),
   chosen: undefined,
   asked: 0,

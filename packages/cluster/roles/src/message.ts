@@ -44,7 +44,3 @@ export type Message1b = MessageOfType<'1b'>;
 export type Message2a = MessageOfType<'2a'>;
 export type Message2b = MessageOfType<'2b'>;
 export type Rejection = MessageOfType<'rejected'>;
-export type ChosenMessage = MessageOfType<'chosen'>;
-export type QueryMessage = MessageOfType<'ask'>;
-export type FinishMessage = MessageOfType<'finish'>;
-export type NothingChosenMessage = MessageOfType<'nothing'>;

@@ -38,7 +38,7 @@ export function paxosState(acceptors: ReadonlyMap<NodeId, AcceptorState>, msgs: 
 }
 
 /** Converts a message to the form that Paxos!Message defines. */
-export function traceMessage(message: PaxosMessage): TraceMessage {
+function traceMessage(message: PaxosMessage): TraceMessage {
   return message.type === '1b' ? { ...message, mval: message.mval ?? none } : { ...message };
 }
 

@@ -5,7 +5,7 @@
  */
 
 export { confirmMemberState } from './client/confirm-state.js';
-export { openSession, type SessionOptions } from './client/session.js';
+export { type SessionOptions } from './client/session.js';
 export {
   clientConfiguration,
   type MemberConfiguration,

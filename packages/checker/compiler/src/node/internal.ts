@@ -7,15 +7,12 @@
 
 export {
   type LoadedModel,
-  type LoadedSpecification,
-  type LoadOptions,
   loadConfig,
   loadModel,
   loadSpecification,
   readInput,
-  toPath,
   withStarterConfig,
 } from './load.js';
 export { modelConfig } from './model-config.js';
 export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';
-export { type ModuleTranslation, translateModule } from './translate-module.js';
+export { translateModule } from './translate-module.js';

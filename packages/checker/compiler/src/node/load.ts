@@ -174,7 +174,7 @@ function modulePath(spec: string | URL): string {
 }
 
 /** @throws InputError `no-file` if the location is a URL, but not that of a file */
-export function toPath(location: string | URL): string {
+function toPath(location: string | URL): string {
   if (typeof location === 'string' && !location.startsWith('file://')) return location;
   try {
     return fileURLToPath(location);

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadSpec } from '../../test/support.js';
 import { loadModules, type SpecificationNames, type StepFormulas, stepFormulas } from '../index.js';
-import { actionFormals } from './step-formulas.js';
 
 async function formulasOf(
   units: string,
@@ -43,7 +42,6 @@ describe('stepFormulas', () => {
     expect(formulas.operators).toContain('V!chosen');
     expect(formulas.operators).not.toContain('Next');
     expect(formulas.operators).not.toContain('Spec');
-    expect(actionFormals(modules, 'MCPaxosTiny').get('Phase2a')).toEqual(['b', 'v']);
   });
 
   it('finds Init and Next among the other conjuncts of a specification', async () => {

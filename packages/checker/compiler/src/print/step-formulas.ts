@@ -144,20 +144,6 @@ function splitActions(modules: Modules, root: string, names: SpecificationNames,
   return { linked, printScope, init, next, nextName, nextBody, actions, rest };
 }
 
-/**
- * Maps each action of Next, and Next itself, to the names of its parameters.
- *
- * @param names as for {@link stepFormulas}
- * @throws InputError as {@link stepFormulas} does
- */
-export function actionFormals(
-  modules: Modules,
-  root: string,
-  names: SpecificationNames = {},
-): ReadonlyMap<string, readonly string[]> {
-  return splitActions(modules, root, names, []).actions;
-}
-
 /** The names in scope in a module that extends the root module: the root's own, its instances', and the built-ins. */
 function rootPrintScope({ scope, variables, constants }: Linked, reserved: Iterable<string>) {
   const lowering = createLowering(new Map(), scope, lowerLeniently);

@@ -34,7 +34,7 @@ export async function openInTime<V extends Vocabulary>(
 }
 
 /** @throws InputError `inconclusive` if the time is up */
-export function assertInTime(expired: Deadline | undefined): void {
+function assertInTime(expired: Deadline | undefined): void {
   if (expired?.() === true) throw timeoutError('while testing the implementation');
 }
 

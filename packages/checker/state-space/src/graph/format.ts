@@ -45,10 +45,3 @@ export interface GraphStepLine {
   readonly params?: readonly Json[];
   readonly to: number;
 }
-
-/** A state graph as one JSON document. */
-export interface GraphDocument {
-  readonly header: GraphHeader;
-  readonly states: readonly GraphStateLine[];
-  readonly steps: readonly GraphStepLine[];
-}

@@ -80,7 +80,7 @@ export function isModel<V extends Vocabulary>(model: Model<V> | FileReference): 
 }
 
 /** Expands a path to the options that it stands for. */
-export function toSpecOptions(model: FileReference | SpecModelOptions): SpecModelOptions {
+function toSpecOptions(model: FileReference | SpecModelOptions): SpecModelOptions {
   return typeof model === 'object' && !('href' in model) ? model : { spec: model };
 }
 

@@ -131,7 +131,7 @@ export async function explainDivergences(
  * Finds the conjuncts that cause a divergence. If the TypeScript code allows more than the TLA+ module, they are the
  * module's false conjuncts. If the code allows less, the result is the TypeScript guard that failed.
  */
-export async function explainDivergence(
+async function explainDivergence(
   divergence: Divergence,
   context: ExplainContext,
 ): Promise<readonly Conjunct[]> {

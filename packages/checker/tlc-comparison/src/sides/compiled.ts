@@ -112,7 +112,7 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
 }
 
 /** Pairs each operator with all of its argument tuples. */
-export function withArgumentTuples(
+function withArgumentTuples(
   operators: readonly Signature[],
   domain: ExploreCompiledOptions['domain'],
 ): readonly AskedOperator[] {

@@ -249,7 +249,7 @@ function isTupleOfVariables(body: Expression, { variables }: Lowered): boolean {
  * Returns the indices of the variables that an operator mentions, directly or indirectly. The operator has the same
  * value in states that agree on them.
  */
-export function variablesOf({ operators, variables }: Lowered, name: string): readonly number[] {
+function variablesOf({ operators, variables }: Lowered, name: string): readonly number[] {
   const definition = operators.get(parseAppliedName(name).name)?.definition();
   const indices = new Set<number>();
   const visited = new Set<object>();

@@ -245,7 +245,7 @@ function prefixText(
 }
 
 /** The mismatches after a prefix, with the first unmatched event's mismatch first. */
-export function orderedMismatches(
+function orderedMismatches(
   { first: { index } }: DivergenceReport,
   { next }: PrefixReport,
 ): readonly MismatchReport[] {

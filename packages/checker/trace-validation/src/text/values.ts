@@ -44,7 +44,7 @@ function modelValuesToStrings(value: TlaValue): TlaValue {
 }
 
 /** Parses the values of a reported state. Returns undefined if any of them cannot be parsed. */
-export function readState(state: StateReport): StateValues | undefined {
+function readState(state: StateReport): StateValues | undefined {
   const values = Object.entries(state).flatMap(([variable, text]) => {
     const value = readText(text);
     return value === undefined ? [] : [[variable, value] as const];

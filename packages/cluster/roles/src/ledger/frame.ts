@@ -7,7 +7,7 @@ import { crc32c } from './crc32c.js';
 export const frameHeaderLength: number = 12;
 
 /** The maximum payload size, in bytes. */
-export const maxPayloadBytes: number = 16 * 1024 * 1024;
+const maxPayloadBytes: number = 16 * 1024 * 1024;
 
 const lineFeed = 10;
 
