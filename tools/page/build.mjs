@@ -47,7 +47,7 @@ const { outputFiles, metafile } = await build({
   minify: true,
   format: 'iife',
   platform: 'browser',
-  target: ['chrome123', 'firefox128', 'safari17.5'],
+  target: ['chrome145', 'firefox144', 'safari26.2'],
   jsx: 'automatic',
   jsxImportSource: 'preact',
   logLevel: 'warning',

@@ -1,3 +1,4 @@
+import './require-browser.js';
 import { formatError, InputError } from '@synod/tla';
 import { type JSX, render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';

@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { readSchedule, replay } from '@synod/simulator';
 import type { Browser } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -43,6 +44,13 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     await expectText(page, 'Paxos.tla:117');
     await expectText(page, 'Line 8, where a2 promises ballot 1.');
     expect(errors).toEqual([]);
+  });
+
+  it('tells an old browser which one it needs', async () => {
+    const page = await browser.newPage();
+    await page.evaluateOnNewDocument(() => void Reflect.deleteProperty(Map.prototype, 'getOrInsertComputed'));
+    await page.goto(pathToFileURL(file).href);
+    await expectText(page, 'This page needs Chrome');
   });
 
   it('lists the diverging instances of a partitioned log, and shows each', async () => {

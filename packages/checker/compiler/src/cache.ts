@@ -1,20 +1,14 @@
-interface Cache<K, V> {
-  readonly get: (key: K) => V | undefined;
-  readonly set: (key: K, value: V) => unknown;
-}
-
-/**
- * Returns the cached value for a key, computing it on first use.
- *
- * @param provisional the value that recursive calls for the same key get while the computation is in progress
- */
-export function getOrCompute<K, V>(cache: Cache<K, V>, key: K, compute: () => V, provisional?: V): V {
-  const cached = cache.get(key);
-  if (cached !== undefined) return cached;
-  if (provisional !== undefined) cache.set(key, provisional);
-  const value = compute();
-  cache.set(key, value);
-  return value;
+/** Like `getOrInsertComputed`, for a computation that may ask for its own key. Such a call gets `provisional`. */
+export function getOrComputeRecursive<K extends object, V>(
+  cache: Map<K, V> | WeakMap<K, V>,
+  key: K,
+  compute: () => V,
+  provisional: V,
+): V {
+  return cache.getOrInsertComputed(key, () => {
+    cache.set(key, provisional);
+    return compute();
+  });
 }
 
 /** Returns a thunk that evaluates on its first call, and caches the result. */

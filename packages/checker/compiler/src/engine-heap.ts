@@ -3,7 +3,6 @@ import type { Label } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import type { TlaValue } from '@synod/tla';
 import { itemAt } from './builtins/functions.js';
-import { getOrCompute } from './cache.js';
 import { bindInternTable } from './codegen/run.js';
 import type { Engine } from './engine.js';
 import type { Span } from './parse/syntax.js';
@@ -62,7 +61,7 @@ export class EngineHeap {
   copyState(source: EngineHeap, words: Int32Array): Int32Array {
     if (source === this) return words;
     return this.enter(() => {
-      const copy = getOrCompute(this.#copiers, source, () => copierFrom(source.#table));
+      const copy = this.#copiers.getOrInsertComputed(source, () => copierFrom(source.#table));
       return words.map((word) => wordOf(copy(source.valueAt(word))));
     });
   }

@@ -1,5 +1,4 @@
 import type { TlaValue } from '@synod/tla';
-import { getOrCompute } from './cache.js';
 import type { BoundOperator, Engine, EngineOperator } from './engine.js';
 import type { LoweredOperator } from './ir/model.js';
 import { type Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
@@ -35,7 +34,7 @@ export function createOperators(
   /** An operator without parameters has one memo table, shared by all conjunctions that contain the operator. */
   const shared = new Map<OperatorCode, BoundOperator['evaluate']>();
   const sharedEvaluator = (code: OperatorCode): BoundOperator['evaluate'] =>
-    getOrCompute(shared, code, () => memoized(code, [[]]));
+    shared.getOrInsertComputed(code, () => memoized(code, [[]]));
   const memoized = (
     { value, reads, conjuncts = [] }: OperatorCode,
     tuples: readonly (readonly ConcreteValue[])[],

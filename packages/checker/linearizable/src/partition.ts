@@ -16,7 +16,7 @@ export interface ObjectHistory {
  */
 export function splitIntoObjects(operations: readonly Operation[], model: Model): ObjectHistory[] {
   if (model.parts === undefined) {
-    const byKey = groupBy(operations, ({ key }) => (key === undefined ? '' : canonical(key)));
+    const byKey = Map.groupBy(operations, ({ key }) => (key === undefined ? '' : canonical(key)));
     return [...byKey.values()].map((members) => ({ ...keyOf(members[0]), operations: members }));
   }
   const groups = new UnionFind();
@@ -24,7 +24,7 @@ export function splitIntoObjects(operations: readonly Operation[], model: Model)
   // If an operation accesses all parts of the state, the history cannot be split.
   if (parts.includes(undefined)) return [{ operations }];
   for (const names of parts) groups.join(names ?? []);
-  const objects = groupBy(operations, (_, index) => groups.find(parts[index]?.[0] ?? ''));
+  const objects = Map.groupBy(operations, (_, index) => groups.find(parts[index]?.[0] ?? ''));
   return [...objects].map(([name, members]) => ({
     ...(groups.size(name) === 1 ? { key: name } : {}),
     operations: members,
@@ -33,20 +33,6 @@ export function splitIntoObjects(operations: readonly Operation[], model: Model)
 
 function keyOf(operation: Operation | undefined): { readonly key?: unknown } {
   return operation?.key === undefined ? {} : { key: operation.key };
-}
-
-function groupBy(
-  operations: readonly Operation[],
-  nameOf: (operation: Operation, index: number) => string,
-): Map<string, Operation[]> {
-  const groups = new Map<string, Operation[]>();
-  for (const [index, operation] of operations.entries()) {
-    const name = nameOf(operation, index);
-    const group = groups.get(name);
-    if (group === undefined) groups.set(name, [operation]);
-    else group.push(operation);
-  }
-  return groups;
 }
 
 /** Union-find over names. */

@@ -10,7 +10,7 @@ export { type Deadline, DeadlineError, deadlineAt, limitError } from './deadline
 export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
 export { isArray } from './is-array.js';
 export { lookAhead, lookaheadLength } from './look-ahead.js';
-export { getOrCreate, memoize, once } from './memoize.js';
+export { memoize, once } from './memoize.js';
 export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
 export { oneOf } from './one-of.js';
 export { ArrayStarts, hasArrays, isArraySample } from './space/array-starts.js';

@@ -14,25 +14,12 @@ export function once<T>(compute: () => T): () => T {
   };
 }
 
-/** Memoizes a function of one argument. An `undefined` result is recomputed on every call. */
+/** Memoizes a function of one argument. */
 export function memoize<Argument, Result>(
   compute: (argument: Argument) => Result,
 ): (argument: Argument) => Result {
   const cache = new Map<Argument, Result>();
-  return (argument) => getOrCreate(cache, argument, () => compute(argument));
-}
-
-/** Returns a map's value for a key, computing and storing it if it is missing. */
-export function getOrCreate<Key, Value>(
-  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
-  key: Key,
-  create: () => Value,
-): Value {
-  const cached = map.get(key);
-  if (cached !== undefined) return cached;
-  const value = create();
-  map.set(key, value);
-  return value;
+  return (argument) => cache.getOrInsertComputed(argument, () => compute(argument));
 }
 
 const maxCachedChars = 32_000_000;

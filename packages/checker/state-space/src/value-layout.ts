@@ -2,7 +2,6 @@
 import type { Label } from '@synod/spec';
 import { key, mapping, nameOf, set, TlaSet, type TlaValue } from '@synod/tla';
 import { fieldsOf } from '@synod/tla/internal';
-import { getOrCreate } from './memoize.js';
 import { entriesOf } from './space/pattern.js';
 
 /**
@@ -40,7 +39,7 @@ export class ValueLayout {
   }
 
   at(argument: TlaValue): ValueLayout {
-    return getOrCreate(this.#entries, key(argument), () => new ValueLayout(this));
+    return this.#entries.getOrInsertComputed(key(argument), () => new ValueLayout(this));
   }
 
   add(value: TlaValue): void {
@@ -63,7 +62,7 @@ export class ValueLayout {
   #addName(value: string | symbol): void {
     const name = typeof value === 'string' ? value : nameOf(value);
     if (typeof value === 'symbol') this.#modelValues.set(name, value);
-    if (getOrCreate(this.#names, name, () => value) !== value) this.ambiguous.add(name);
+    if (this.#names.getOrInsertComputed(name, () => value) !== value) this.ambiguous.add(name);
   }
 
   /** Writes a value as a program would. The result of `fromNative` is the value again. */

@@ -1,4 +1,4 @@
-import { didYouMean, getOrCreate, once } from '@synod/state-space/core/internal';
+import { didYouMean, once } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
 import { eventAt, eventCount } from './events.js';
@@ -128,7 +128,7 @@ export function partialOrderOf(
   // Events are compared by identity, but an archive decodes them anew.
   const decoded = new Map<number, TraceEvent>();
   const eventAtPosition = (position: number): TraceEvent =>
-    getOrCreate(decoded, position, () => events.at(position) as TraceEvent);
+    decoded.getOrInsertComputed(position, () => events.at(position) as TraceEvent);
   const isClock = hasClocks(header.order);
   if (isClock && isWhole) assertNoMissingEvents(header, events, stamps, processes, lanes);
   const countBefore = isClock

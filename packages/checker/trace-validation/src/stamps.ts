@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
 import { compareTimes, type Interval } from './times.js';
 import type { TraceEvent } from './trace.js';
@@ -32,12 +31,15 @@ export class Stamps {
   add(event: TraceEvent): void {
     const { process = '', seq = 0, clock, start, end, exact, place } = event;
     const position = this.#seqs.push(seq) - 1;
-    getOrCreate(this.#lanes, process, () => []).push(position);
-    getOrCreate(this.#files, place.file, () => []).push(position);
+    this.#lanes.getOrInsertComputed(process, () => []).push(position);
+    this.#files.getOrInsertComputed(place.file, () => []).push(position);
     this.#lines.push(place.line ?? 0);
     this.#estimates.push(event[this.#estimateBy] ?? clockSum(event));
     if (!hasClocks(this.#order)) this.intervals.push({ start, end, exact });
-    else clock?.forEach((count, name) => void (getOrCreate(this.clocks, name, () => [])[position] = count));
+    else
+      clock?.forEach(
+        (count, name) => void (this.clocks.getOrInsertComputed(name, () => [])[position] = count),
+      );
   }
 
   /** The sorted names of the processes, and their events in the order of `seq`. */

@@ -1,6 +1,5 @@
 // Orders events by their timestamps, for a mapping with `orderBy`. The result is an ordinary interval order, so no
 // engine needs to know about it.
-import { getOrCreate } from '@synod/state-space/core/internal';
 import { compareTimes } from './times.js';
 import type { Trace, TraceEvent } from './trace.js';
 
@@ -39,7 +38,7 @@ export function sortByTime(logs: readonly TimedLog[]): readonly TraceEvent[] {
   const sorted: TraceEvent[] = [];
   for (const { burst, process } of bursts) {
     const [first] = burst;
-    const lanes = getOrCreate(lanesByProcess, inInstance(first, process), () => []);
+    const lanes = lanesByProcess.getOrInsertComputed(inInstance(first, process), () => []);
     let lane = lanes.find(({ last }) => endsBefore(last, first));
     if (lane === undefined) {
       let name = process;
@@ -119,7 +118,8 @@ export function narrowOrder(trace: Trace): Trace {
  */
 export function renumberByTime(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const byProcess = new Map<string | undefined, TraceEvent[]>();
-  for (const event of events) getOrCreate(byProcess, inInstance(event, event.process), () => []).push(event);
+  for (const event of events)
+    byProcess.getOrInsertComputed(inInstance(event, event.process), () => []).push(event);
   const seqs = new Map<TraceEvent, number | undefined>();
   for (const log of byProcess.values()) {
     // Each event takes effect at the point of its interval that is closest to the latest start so far.

@@ -1,6 +1,6 @@
 // Consensus, Voting and Paxos need integers as ballots, and their transcriptions need scalars as values. So the engines
 // choose their constants from a copy of the run with such stand-ins, and their states show what the run logged.
-import { getOrCreate, isArray, type Pattern, readPattern, type Trace } from '@synod/conformance/internal';
+import { isArray, type Pattern, readPattern, type Trace } from '@synod/conformance/internal';
 import { InputError, type Json, key, modelValue, type Place, type TlaValue } from '@synod/tla';
 import { type Ballot, ballotAdvice, compareBallots, formMismatch, partsOf, readBallot } from './ballots.js';
 import { canonicalText, elementsOf, nameText, tlaValueOf } from './json-values.js';
@@ -54,8 +54,8 @@ export function scalarRun(given: Trace, module: string): ScalarRun {
     const number = ballot?.form === 'integer' ? text : numbers.get(ballot?.key ?? '')?.number;
     if (number !== undefined) return { '#bigint': `${number}` };
     if (isScalar(json)) return json;
-    const name = getOrCreate(values, text, () => `synodValue${values.size}`);
-    getOrCreate(originals, name, () => json);
+    const name = values.getOrInsertComputed(text, () => `synodValue${values.size}`);
+    originals.getOrInsertComputed(name, () => json);
     return name;
   };
   const encode = ({ json }: Pattern, field: string, place: Place): Pattern =>
@@ -116,7 +116,7 @@ function numberBallots(trace: Trace) {
     if (ballot.form !== sample.form) fail(formMismatch(ballot, sample));
     const isUnlisted = areListed && place !== undefined && !found.has(ballot.key);
     if (isUnlisted && ballot.form !== 'integer') fail(`ballot ${ballot.text} is not in constants.Ballot`);
-    return getOrCreate(found, ballot.key, () => ({ ...ballot, json })).json;
+    return found.getOrInsertComputed(ballot.key, () => ({ ...ballot, json })).json;
   };
   mapConstants(trace, add);
   mapPatterns(trace, (pattern, field, place) => {
@@ -151,7 +151,7 @@ function createDisplay(originals: ReadonlyMap<string, Json>, hasBallots: boolean
     const name = typeof scalar === 'string' ? scalar : key(scalar);
     if (typeof scalar === 'bigint' ? !hasBallots : isScalar(name) || !originals.has(name)) return scalar;
     const json = originals.get(name);
-    return getOrCreate(shown, name, () =>
+    return shown.getOrInsertComputed(name, () =>
       json === undefined ? modelValue(`unlogged${++unlogged}`) : tlaValueOf(json),
     );
   };

@@ -1,7 +1,6 @@
 // Finds out whether a run that broke a rule also lost safety. The monitors stop at the first violation, so this reads the
 // run again, assumes no rule of the protocol, and compares only its results.
 
-import { getOrCreate } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
 import { digestOf, EntryTable } from './entry-table.js';
 import { fileLane, serverLanes } from './lanes.js';
@@ -108,8 +107,7 @@ class CommittedEntries {
     if (step.action === 'Apply' || step.action === 'Decide')
       return this.#compare(step, step.index, 'value' in step ? digestOf(step.value) : entryDigest(step));
     const origin = this.#origin;
-    const log = getOrCreate(
-      this.#logs,
+    const log = this.#logs.getOrInsertComputed(
       step.server,
       (): RawLog => ({ row: this.#logs.size + 1, last: origin, commit: origin, compared: origin }),
     );

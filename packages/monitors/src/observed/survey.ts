@@ -1,6 +1,5 @@
 // The first of two passes over a run's files. It rejects invalid input, and finds the servers.
 
-import { getOrCreate } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import {
   createSequenceChecker,
@@ -78,13 +77,14 @@ export async function surveyRun(
       for await (const event of stream.events) {
         const step: AnyStep = readStep(event);
         const { server, voters, index = 0 } = step;
-        const parts = getOrCreate(servers, server, () => []);
+        const parts = servers.getOrInsertComputed(server, () => []);
         if (servers.size > maxServers)
           throw new InputError('limit', `a run can have at most ${maxServers} servers.`, event.place);
         if (parts.at(-1)?.source !== source) parts.push({ source, offset, first: event, count: 0 });
         (parts.at(-1) as Part).count += 1;
         roster.add(step);
-        if (voters !== undefined) getOrCreate(configurations, index, () => ({ voters, place: event.place }));
+        if (voters !== undefined)
+          configurations.getOrInsertComputed(index, () => ({ voters, place: event.place }));
         numbering.add(event, source);
         found.events += 1;
         found.hasClocks ||= event.clock !== undefined;

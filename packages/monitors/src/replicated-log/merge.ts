@@ -1,5 +1,4 @@
 import type { LogEvent, Problem } from '@synod/multipaxos';
-import { getOrCreate } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { createSequenceChecker } from '@synod/trace-validation/internal';
 import type { RecordedEvent } from './read.js';
@@ -94,7 +93,7 @@ export class EventMerger {
       nextSeq: 0,
       ownClock: 0,
     });
-    const queue = getOrCreate(this.#queues, process, newQueue);
+    const queue = this.#queues.getOrInsertComputed(process, newQueue);
     this.pendingCount += 1;
     if (seq > queue.nextSeq) {
       queue.outOfOrder.set(seq, event);
@@ -172,7 +171,7 @@ export class EventMerger {
     line,
   }: RecordedEvent): { process: string; ownClock: number } | undefined {
     if (!('a' in params)) return undefined;
-    const recorder = getOrCreate(this.#recorders, params.a, () => ({ process, ownClock: 0 }));
+    const recorder = this.#recorders.getOrInsertComputed(params.a, () => ({ process, ownClock: 0 }));
     if (recorder.process === process || (clock[recorder.process] ?? 0) >= recorder.ownClock) return recorder;
     const message = `params.a: ${recorder.process} also records steps of ${params.a}, and the clocks do not order them: each member's steps must be recorded by its own process.`;
     throw new InputError('window', message, { file, line });

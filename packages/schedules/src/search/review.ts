@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import { isFailedAssertion } from '../run/assertions.js';
 import { AwaitObserver, maxCost } from '../run/awaits.js';
 import { originOf, userLocationText } from '../run/location.js';
@@ -32,7 +31,7 @@ export class Review {
     if (this.#samples.length < maxSamples && this.#isNovel(run)) this.#samples.push(run);
     for (const error of run.sandbox.createdErrors) {
       if (!isFailedAssertion(error) || this.caughtAssertions.size === maxCaughtFailures) continue;
-      getOrCreate(this.caughtAssertions, userLocationText(error), () => ({
+      this.caughtAssertions.getOrInsertComputed(userLocationText(error), () => ({
         text: errorText(error).split('\n', 1)[0] as string,
         token: tokenOf(run),
       }));
@@ -66,7 +65,7 @@ export class Review {
   #isNovel(run: Run): boolean {
     let isNovel = this.#samples.length === 0;
     const note = (label: string, path: number | string): void => {
-      const paths = getOrCreate(this.#paths, label, () => new Set<number | string>());
+      const paths = this.#paths.getOrInsertComputed(label, () => new Set<number | string>());
       isNovel ||= !paths.has(path);
       paths.add(path);
     };

@@ -1,6 +1,5 @@
 // A uniform choice at every turn almost never delays one message for long, and puts every fault at the start. These
 // strategies draw once per job or per schedule instead.
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Job } from '../run/event-loop.js';
 import type { Branch, Plan } from '../run/plan.js';
 
@@ -28,7 +27,7 @@ const uniform: Strategy = (random) => (jobs) => below(random, jobs.length);
 const partialOrderSampling: Strategy = (random) => {
   const priorities = new Map<Job, number>();
   return (jobs) => {
-    const option = least(jobs, (job) => getOrCreate(priorities, job, random));
+    const option = least(jobs, (job) => priorities.getOrInsertComputed(job, random));
     priorities.delete(jobs[option] as Job);
     return option;
   };
@@ -39,7 +38,7 @@ const pct: Strategy = (random, length) => {
   const priorities = new Map<Job, number>();
   const changePoints = new Set(Array.from({ length: below(random, 4) }, () => 1 + below(random, length)));
   return (jobs, turn) => {
-    const option = least(jobs, ({ thread }) => getOrCreate(priorities, thread, random));
+    const option = least(jobs, ({ thread }) => priorities.getOrInsertComputed(thread, random));
     const { thread, kind, isRepeat } = jobs[option] as Job;
     if (changePoints.has(turn)) priorities.set(thread, turn);
     // A ticker never ends, so it would starve every thread below it.
@@ -61,7 +60,9 @@ const delays: Strategy = (random, length) => {
   };
   let now = 0;
   return (jobs) => {
-    const option = least(jobs, (job) => getOrCreate(dueTimes, job, () => now + random() * maxDelay(job)));
+    const option = least(jobs, (job) =>
+      dueTimes.getOrInsertComputed(job, () => now + random() * maxDelay(job)),
+    );
     now = Math.max(now, dueTimes.get(jobs[option] as Job) as number);
     dueTimes.delete(jobs[option] as Job);
     return option;
@@ -85,7 +86,7 @@ function faults(random: Random, isUniform: boolean): (branch: Branch) => number 
     if (isUniform) return below(random, count);
     // The options stand for the call site, which would be slow to find.
     const first = kind === 'value' && Object(branch.first) !== branch.first ? branch.first : kind;
-    const drawn = getOrCreate(weights, `${count} ${String(first)}`, () =>
+    const drawn = weights.getOrInsertComputed(`${count} ${String(first)}`, () =>
       Array.from({ length: count }, (_, option) => (option === 0 ? 1 : oneOf(random, faultWeights))),
     );
     return weighted(random, drawn);

@@ -1,7 +1,6 @@
 import type { Checklist } from '@synod/checklist/internal';
 import {
   type ExtendedSpace,
-  getOrCreate,
   isolatesRuns,
   type Model,
   modelChecklist,
@@ -153,7 +152,7 @@ export class ModelValidator implements Validator {
     if (states?.length === 1) this.#states.add(states[0] as number);
     this.#actions.add(event.parsed.action);
     const key = `${progress.frontier} ${progress.safeFrontier}`;
-    const to = getOrCreate(this.#positions, key, () => ({
+    const to = this.#positions.getOrInsertComputed(key, () => ({
       progress,
       next: new WeakMap<LoggedEvent, Position>(),
     }));

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { folderOf, type Project } from '@synod/models/internal';
-import { getOrCreate, type Model, type TraceHeader } from '@synod/state-space/internal';
+import { type Model, type TraceHeader } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
 import { formatError, InputError } from '@synod/tla';
 import { readTextSync } from '@synod/tla/node/internal';
@@ -44,7 +44,7 @@ export async function chooseModule(
   const known = memos.get(options) ?? new Map<string, unknown>();
   memos.set(options, known);
   const once: Memo = <T>(key: readonly unknown[], compute: () => T) =>
-    getOrCreate(known, JSON.stringify(key), compute) as T;
+    known.getOrInsertComputed(JSON.stringify(key), compute) as T;
   const dir = dirname(place.file ?? '');
   const decision = async (name = '', isModel = false): Promise<Decision> =>
     /^\w+$/.test(name) ? once([name, dir, isModel], () => decide(name, dir, isModel, context, once)) : {};

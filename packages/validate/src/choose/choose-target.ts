@@ -13,7 +13,7 @@ import {
   restrictToBundled,
   traceConstants,
 } from '@synod/models/internal';
-import { getOrCreate, type Model } from '@synod/state-space/internal';
+import { type Model } from '@synod/state-space/internal';
 import { type Config, InputError, key } from '@synod/tla';
 import type { Trace, TraceReport, TraceValidator } from '@synod/trace-validation/internal';
 import type { TlcModel } from '@synod/trace-validation/node/internal';
@@ -56,7 +56,7 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
   const targets = new Map<string, Promise<Target>>();
   const graphs = new Map<string, Promise<Model>>();
   const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
-    getOrCreate(targets, name, open);
+    targets.getOrInsertComputed(name, open);
   const { graph, spec, engine } = options;
   const chooseOwn = (model: OwnModel | InputError, opened?: Model): Promise<EngineChoice> => {
     if (model instanceof InputError) throw model;
@@ -89,7 +89,7 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
     if (isUnboundedRaft(project, trace, options))
       return { engine: 'spec', target: await once('Raft', () => openRaft(project, options)) };
     const openGraph = (model: string): Promise<Model> =>
-      getOrCreate(graphs, model, () => openBundled(project, model, host));
+      graphs.getOrInsertComputed(model, () => openBundled(project, model, host));
     const fitted = await chooseFitted(project, trace, engine, name, openGraph);
     if (fitted !== undefined) return fitted;
     if (name === undefined) {

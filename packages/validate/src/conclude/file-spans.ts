@@ -1,5 +1,4 @@
 import { type FileSpan, findSeparateFiles } from '@synod/checklist/internal';
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Trace, TraceReport } from '@synod/trace-validation/internal';
 import type { RunStream } from '../run/run-stream.js';
 
@@ -23,7 +22,7 @@ export class FileSpans {
       const name = laneOf ?? process;
       // A log that names no process gets the name of its file, which says nothing about its writer.
       if (name === undefined || name === place.file || start === undefined) continue;
-      const span = getOrCreate(this.#spans, file, () => {
+      const span = this.#spans.getOrInsertComputed(file, () => {
         const model = JSON.stringify([header.spec, ...header.constants]);
         return { file, processes: new Set<string>(), start, end: start, subjects: new Set([model]) };
       });

@@ -1,5 +1,4 @@
 // Processes that never hear of each other each conform alone, so a split brain passes unless their files are joined.
-import { getOrCreate } from '@synod/state-space/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { EngineContext } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
@@ -24,7 +23,10 @@ export async function withSeparateProcesses(
     if (header.order !== 'clock' && header.order !== 'causal') continue;
     const process = await onlyProcess(input, context);
     if (process === undefined) continue;
-    const first = getOrCreate(firsts, JSON.stringify([header.spec, header.order]), () => ({ file, process }));
+    const first = firsts.getOrInsertComputed(JSON.stringify([header.spec, header.order]), () => ({
+      file,
+      process,
+    }));
     if (first.process === process) continue;
     const check = {
       kind: 'comparison',

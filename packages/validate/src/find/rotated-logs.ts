@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { byLabel, hasGap, isArchive, type LogPart, logPartOf } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
@@ -26,7 +25,7 @@ export function groupRotatedLogs(files: readonly string[], mapping?: Mapping): r
     .map(logPartOf)
     .filter((part) => isArchive(part) && names.has(part.log))
     .filter(({ style, label }) => style !== 'dated' || label.length >= minStampLength);
-  for (const archive of archives) getOrCreate(byCurrent, archive.log, () => []).push(archive);
+  for (const archive of archives) byCurrent.getOrInsertComputed(archive.log, () => []).push(archive);
   const rotation = mapping?.rotation ?? 'none';
   if (archives.length === 0 && rotation !== 'none') return groupSeries(files, rotation === 'ascending');
   const archived = new Set(archives.filter(({ file }) => !byCurrent.has(file)).map(({ file }) => file));
@@ -63,7 +62,7 @@ function numberOf({ style, label }: LogPart): number {
 
 function groupSeries(files: readonly string[], isAscending: boolean): readonly RotatedLog[] {
   const byLog = new Map<string, LogPart[]>();
-  for (const part of files.map(logPartOf)) getOrCreate(byLog, part.log, () => []).push(part);
+  for (const part of files.map(logPartOf)) byLog.getOrInsertComputed(part.log, () => []).push(part);
   return [...byLog.values()].map((parts) => ({
     files: orderSeries(parts.toSorted(byLabel), isAscending).map(({ file }) => file),
   }));

@@ -1,5 +1,4 @@
 import { dirname, resolve } from 'node:path';
-import { getOrCreate } from '@synod/state-space/internal';
 import { createTargetChooser } from '../choose/choose-target.js';
 import type { ValidationContext } from '../context.js';
 import { eachExecution, loadMapping, type ReadOptions, type ReadResult } from '../run/executions.js';
@@ -19,7 +18,7 @@ export function sharedTargetChooser(context: ValidationContext): TargetChooser {
 export function groupByDirectory(files: readonly string[]): readonly (readonly string[])[] {
   const runs = new Map<string, string[]>();
   for (const [path, file] of new Map(files.map((name) => [resolve(name), name])))
-    getOrCreate(runs, dirname(path), () => []).push(file);
+    runs.getOrInsertComputed(dirname(path), () => []).push(file);
   return [...runs.values()];
 }
 

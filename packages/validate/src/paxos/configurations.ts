@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import { partitionPoint } from '@synod/trace-validation/internal';
 import type { PaxosConstants } from './constants.js';
 import type { Line, LineFields } from './lines.js';
@@ -61,9 +60,9 @@ export class Configurations {
   readonly groups: Map<number, Map<string | undefined, Timeline>> = new Map();
 
   add(change: Change): void {
-    const group = getOrCreate(this.groups, change.line.groupId, () => new Map());
+    const group = this.groups.getOrInsertComputed(change.line.groupId, () => new Map());
     for (const node of [undefined, change.line.node])
-      getOrCreate(group, node, () => new Timeline()).add(change);
+      group.getOrInsertComputed(node, () => new Timeline()).add(change);
   }
 
   of({ groupId }: Pick<Line, 'groupId'>, node?: string): Timeline {

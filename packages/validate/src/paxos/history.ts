@@ -1,5 +1,4 @@
 import { compareBallots } from '@synod/models/internal';
-import { getOrCreate } from '@synod/state-space/internal';
 import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
 import { hasQuorum, type PaxosConstants } from './constants.js';
 import { type Action, isSlotLine, type Line } from './lines.js';
@@ -36,7 +35,7 @@ export class History {
     const seen = new Set<string>();
     for (const line of this.run.withKey(key)) {
       if (this.#stepOf(line.index) === 0) continue;
-      const entry = getOrCreate(index, line.action, () => ({ lines: [] as Line[], repeats: 0 }));
+      const entry = index.getOrInsertComputed(line.action, () => ({ lines: [] as Line[], repeats: 0 }));
       const text = `${line.action} ${line.ballot.key} ${line.valueId} ${line.node}`;
       if (seen.has(text)) entry.repeats += 1;
       else entry.lines.push(line);
@@ -146,7 +145,7 @@ export class History {
   #votesByProposal(key: number): readonly (readonly Line[])[] {
     const byProposal = new Map<string, Line[]>();
     for (const vote of this.lines('Accept', key))
-      getOrCreate(byProposal, `${vote.ballot.key} ${vote.valueId}`, () => []).push(vote);
+      byProposal.getOrInsertComputed(`${vote.ballot.key} ${vote.valueId}`, () => []).push(vote);
     return [...byProposal.values()];
   }
 }

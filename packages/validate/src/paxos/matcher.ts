@@ -2,7 +2,7 @@
 
 import assert from 'node:assert';
 import { type Ballot, ballotRanks, compareBallots } from '@synod/models/internal';
-import { type Conjunct, getOrCreate } from '@synod/state-space/internal';
+import { type Conjunct } from '@synod/state-space/internal';
 import { interval, set, type TlaValue } from '@synod/tla';
 import { type SearchOptions, timeoutError } from '@synod/trace-validation/internal';
 import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
@@ -205,7 +205,7 @@ export class LineMatcher {
       this.#active.clear();
       this.#engine = this.#model.engine;
     }
-    return getOrCreate(this.#active, key, () => {
+    return this.#active.getOrInsertComputed(key, () => {
       const id = this.#stored.get(key);
       const number = this.#lines.actions.has('Configure') ? Number(this.#lines.slotOf(key)) : Number.NaN;
       return this.#createSlot(key, number, this.#lines.withKey(key), id === 0 ? '' : texts.textOf(id));
@@ -270,7 +270,7 @@ export class LineMatcher {
     }
     const voters = action === 'Propose' ? acceptorNames(own.at(number), lines.constants) : [];
     const promises = this.#promisesOf(line, isAcceptorLine(line) ? [node] : voters, encode);
-    const value = getOrCreate(values, valueId, () => values.size);
+    const value = values.getOrInsertComputed(valueId, () => values.size);
     const isRequested = this.#stored.get(valueId) > 0;
     if (this.#decidesInOneLog(line)) {
       const earlier = this.#stored.get(lines.positionKey(line));

@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Line } from './lines.js';
 import { covers, type PromiseReport, type ReportedVote } from './promise-report.js';
 import type { RunLines } from './run-lines.js';
@@ -53,7 +52,7 @@ export class OwnVotes {
     if (action === 'Promise') return new Map([[promise.key, report.votes]]);
     const slots = new Map<number, ReportedVote[]>();
     for (const vote of report.votes)
-      getOrCreate(slots, this.#lines.slotKey(groupId, vote.slot), () => []).push(vote);
+      slots.getOrInsertComputed(this.#lines.slotKey(groupId, vote.slot), () => []).push(vote);
     const { from, to } = report;
     const latest = this.#latest.get(this.#lines.acceptorKey(groupId, node));
     // An early part of a long reply is shorter than the votes above it.

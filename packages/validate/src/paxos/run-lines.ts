@@ -1,4 +1,4 @@
-import { didYouMean, getOrCreate, type TraceHeader } from '@synod/state-space/internal';
+import { didYouMean, type TraceHeader } from '@synod/state-space/internal';
 import { LineOrderChecker, type TraceEvent } from '@synod/trace-validation/internal';
 import { type PaxosConstants, readConstants } from './constants.js';
 import { type Action, fail, isAcceptorLine, type LineFields, lineReader } from './lines.js';
@@ -71,11 +71,10 @@ export class RunLines extends LineStore {
     const { file = '' } = event.place;
     const name = this.#logNames.get(file) ?? file;
     this.activeLogs.add(name);
-    const logs = getOrCreate(this.byNode, fields.node, () => new Map<string, NodeLog>());
+    const logs = this.byNode.getOrInsertComputed(fields.node, () => new Map<string, NodeLog>());
     const thread =
       this.#header.order === 'total' || this.#header.byTime === true ? '' : (event.process ?? '');
-    const log = getOrCreate(
-      logs,
+    const log = logs.getOrInsertComputed(
       this.isUnordered ? name : thread,
       (): NodeLog => ({ first: index, last: index, length: 0 }),
     );

@@ -6,7 +6,6 @@ import { type EngineHeap, heapOf } from '@synod/compiler/internal';
 import type { Project } from '@synod/models/internal';
 import {
   type Conjunct,
-  getOrCreate,
   isStressTest,
   namedValues,
   once,
@@ -63,7 +62,7 @@ export function observedPaxosLoader(modules: Modules, base: Config): ModelLoader
   const models = new Map<string, SlotModel>();
   return (own) => {
     if (models.size > 32) models.clear();
-    return getOrCreate(models, key(own), () => {
+    return models.getOrInsertComputed(key(own), () => {
       const config = { ...base, constants: { ...base.constants, ...own } };
       // The engine's own memoization would not be used, and takes a third of the compilation.
       const { engine } = compileModel({ modules, root, config, memo: false });
@@ -101,7 +100,7 @@ export class SlotModel {
 
   /** The empty text stands for the empty slot. */
   load(text: string): SlotState {
-    return getOrCreate(this.#states, text, () => {
+    return this.#states.getOrInsertComputed(text, () => {
       this.engine.encode(text === '' ? this.#initial : this.#initial.with(0, parseValue(text)));
       return this.#successor();
     });
@@ -110,7 +109,7 @@ export class SlotModel {
   /** Returns false if the step is disabled. */
   next(state: SlotState, step: Step): SlotState | false {
     this.work += 1;
-    return getOrCreate(state.successors, stepKey(step), () => {
+    return state.successors.getOrInsertComputed(stepKey(step), () => {
       this.work += 8;
       this.#reclaim();
       let next: SlotState | false = false;
@@ -173,7 +172,7 @@ export class SlotModel {
   #successor(): SlotState {
     const { engine } = this;
     const create = (): SlotState => ({ engine, words: engine.successor.slice(), successors: new Map() });
-    return getOrCreate(this.#states, engine.successor[0] as number, create);
+    return this.#states.getOrInsertComputed(engine.successor[0] as number, create);
   }
 }
 

@@ -1,7 +1,6 @@
 // Prepares a checked run for the web UI, which knows neither the order of ballots nor the quorums.
 
 import { compareBallots } from '@synod/models/internal';
-import { getOrCreate } from '@synod/state-space/internal';
 import type { PaxosStep, PaxosView } from '@synod/trace-validation/internal';
 import type { CheckedRun } from './check-run.js';
 import type { PaxosConstants } from './constants.js';
@@ -23,7 +22,10 @@ export function paxosView(run: CheckedRun): PaxosView {
   const memberships = new Map<readonly string[], number>();
   const votes = new Map<string, Map<string, Line>>();
   const addVote = (vote: Line): boolean => {
-    const voters = getOrCreate(votes, `${vote.key} ${vote.ballot.key} ${vote.valueId}`, () => new Map());
+    const voters = votes.getOrInsertComputed(
+      `${vote.key} ${vote.ballot.key} ${vote.valueId}`,
+      () => new Map(),
+    );
     return history.isQuorum('phase2', [...voters.set(vote.node, vote).values()], vote);
   };
   const toStep = (line: Line): PaxosStep => ({
@@ -37,7 +39,7 @@ export function paxosView(run: CheckedRun): PaxosView {
     ...(isSlotLine(line) && { slot: line.slot ?? null }),
     ballot: ranks.get(line.ballot.key) ?? -1,
     value: valueText(line),
-    membership: getOrCreate(memberships, history.acceptorsOf(line), () => memberships.size),
+    membership: memberships.getOrInsertComputed(history.acceptorsOf(line), () => memberships.size),
     ...(line.action === 'Accept' && addVote(line) && { chooses: true }),
     ...(evidence.some(({ index }) => index === line.index) && { isCause: true }),
   });

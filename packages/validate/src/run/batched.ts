@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { BatchValidator, EngineContext, ValidationContext } from '../context.js';
 
@@ -21,7 +20,7 @@ export async function mapBatched<Item, Result>(
   let startNextTask: (() => void) | undefined;
   const started = new Promise<void>((resolve) => void (start = resolve));
   const batched = async <Case>(validate: BatchValidator<Case>, own: readonly Case[]) => {
-    const batch = getOrCreate(batches, validate, (): Batch<Case> => {
+    const batch = batches.getOrInsertComputed(validate, (): Batch<Case> => {
       const cases: Case[] = [];
       return { cases, reports: started.then(() => validate(cases, context)) };
     });

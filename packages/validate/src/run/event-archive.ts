@@ -1,5 +1,4 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { getOrCreate } from '@synod/state-space/internal';
 import {
   createPatternReader,
   type EventArchive,
@@ -114,7 +113,7 @@ export function createArchive(): EventArchive {
 
 function toRow(event: TraceEvent, latest: Latest): Row {
   const { process, parameters, state, seq, clock, place } = event;
-  const previous = getOrCreate(latest, process, noPrevious);
+  const previous = latest.getOrInsertComputed(process, noPrevious);
   const { names } = previous;
   const row: Row = [
     process ?? null,
@@ -148,7 +147,7 @@ function extrasOf(event: TraceEvent, file: Extras['file'], names: Extras['names'
 
 function fromRow(row: Row, latest: Latest, patterns: PatternReader): TraceEvent {
   const [process, action, params, state, line, seq, clock, extras] = row;
-  const previous = getOrCreate(latest, process ?? undefined, noPrevious);
+  const previous = latest.getOrInsertComputed(process ?? undefined, noPrevious);
   previous.file = extras?.file ?? previous.file;
   previous.names = extras?.names ?? previous.names;
   previous.line += line;

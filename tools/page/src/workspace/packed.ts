@@ -5,6 +5,7 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 const maxTokenLength = 30_000;
 /** Compressing more would block the page for seconds, and the result would not fit in the tab's storage. */
 const maxStoredLength = 50_000_000;
+const base64 = { alphabet: 'base64url' } as const;
 
 const prefixes = { tab: 'tab.', memory: 'memory.' } as const;
 const tokens = new WeakMap<object, string>();
@@ -32,7 +33,10 @@ export function remember<Owner extends object>(owner: Owner, token: string): Own
 
 function newToken(data: unknown): string {
   const json = JSON.stringify(data);
-  const text = json.length > maxStoredLength ? undefined : toBase64(deflateSync(strToU8(json), { level: 3 }));
+  const text =
+    json.length > maxStoredLength
+      ? undefined
+      : deflateSync(strToU8(json), { level: 3 }).toBase64({ ...base64, omitPadding: true });
   if (text !== undefined && text.length <= maxTokenLength) return text;
   const id = Math.random().toString(36).slice(2);
   const token = (text !== undefined && store(prefixes.tab + id, text) ? prefixes.tab : prefixes.memory) + id;
@@ -59,15 +63,10 @@ function store(token: string, text: string, isRetry = false): boolean {
 export function unpack(token: string): unknown {
   try {
     const text = placeOf(token) === 'link' ? token.slice(0, maxTokenLength) : undefined;
-    const inflate = (packed: string): unknown => JSON.parse(strFromU8(inflateSync(fromBase64(packed))));
+    const inflate = (packed: string): unknown =>
+      JSON.parse(strFromU8(inflateSync(Uint8Array.fromBase64(packed, base64))));
     return recent.get(token) ?? inflate(text ?? sessionStorage.getItem(token) ?? '');
   } catch {
     return undefined;
   }
 }
-
-const toBase64 = (bytes: Uint8Array): string =>
-  btoa(strFromU8(bytes, true)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-
-const fromBase64 = (text: string): Uint8Array =>
-  strToU8(atob(text.replaceAll('-', '+').replaceAll('_', '/')), true);

@@ -1,5 +1,5 @@
 import { effectful, type Operations, predicate, pure } from '../builtins/operation.js';
-import { getOrCompute, lazily } from '../cache.js';
+import { lazily } from '../cache.js';
 import { typeRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
 import { allItemsIn } from '../trees/membership.js';
@@ -182,7 +182,9 @@ export function interval(left: Value, right: Value, span: Span, maxEagerSize = 6
   const high = requireInteger('..', right, span);
   const count = Math.max(0, high - low + 1);
   if (count <= maxEagerSize)
-    return getOrCompute(internTable.intervals, low * 128 + count, () => sortedSet(integersFrom(low, count)));
+    return internTable.intervals.getOrInsertComputed(low * 128 + count, () =>
+      sortedSet(integersFrom(low, count)),
+    );
   return new LazySet({
     name: () => `${low}..${high}`,
     size: () => count,

@@ -1,7 +1,6 @@
 // Evaluates the ASSUMEs that TLC ignores or cannot evaluate.
 import { type Config, key, SynodError } from '@synod/tla';
 import { operations, requireBoolean } from '../builtins/table.js';
-import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { oneLine } from '../explain/one-line.js';
 import { compileQuery } from '../explain/query.js';
@@ -70,12 +69,12 @@ export function assumptionEvaluator(
       truthOf(inlineCall(definition, operands, lowering)),
     );
   };
-  const known = getOrCompute(knownTruths, modules, () => new Map<string, Truth>());
+  const known = knownTruths.getOrInsertComputed(modules, () => new Map<string, Truth>());
   const constants = Object.entries(config.constants).map(([name, value]) => [name, key(value)]);
   const model = [root, budget, constants, config.substitutions, config.texts];
   const evaluateOnce: typeof evaluate = (assumption) => {
     const id = JSON.stringify([model, instanceSpans(assumption.scope.context), assumption.statement.span]);
-    return getOrCompute(known, id, () => orReason(() => evaluate(assumption)));
+    return known.getOrInsertComputed(id, () => orReason(() => evaluate(assumption)));
   };
   return { linked, lowering, evaluate: evaluateOnce };
 }

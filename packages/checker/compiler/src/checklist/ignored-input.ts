@@ -1,7 +1,6 @@
 // Finds what the files of a model ask for, but TLC silently ignores. Each finding is a waiver, so the exit code stays TLC's.
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
 import { type Config, InputError, modelValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { findAlgorithm } from '../parse/pluscal.js';
 import { assumptionsIn, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
@@ -20,8 +19,8 @@ const findings = new WeakMap<Modules, WeakMap<Config, readonly Finding[]>>();
 
 /** `listIgnoredInput` has no deadline, so a caller with one evaluates the ASSUMEs ahead, by calling this. */
 export function findIgnoredInput(modules: Modules, root: string, config: Config): readonly Finding[] {
-  const byConfig = getOrCompute(findings, modules, () => new WeakMap<Config, readonly Finding[]>());
-  return getOrCompute(byConfig, config, () => find(modules, root, config));
+  const byConfig = findings.getOrInsertComputed(modules, () => new WeakMap<Config, readonly Finding[]>());
+  return byConfig.getOrInsertComputed(config, () => find(modules, root, config));
 }
 
 export function listIgnoredInput(checklist: Checklist, modules: Modules, root: string, config: Config): void {

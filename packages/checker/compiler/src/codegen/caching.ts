@@ -1,5 +1,5 @@
 import { operations } from '../builtins/table.js';
-import { getOrCompute } from '../cache.js';
+import { getOrComputeRecursive } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { type Formula, type FormulaBound, type Local, localUse, newLocal } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
@@ -230,5 +230,5 @@ function costOf(formula: Formula): number {
       parts.reduce((sum, part) => sum + costOf(part), nodeCost),
     );
   };
-  return getOrCompute(costs, formula, estimate, minCachedCost);
+  return getOrComputeRecursive(costs, formula, estimate, minCachedCost);
 }

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import { bindInstanceVariables } from '../ir/instance-variables.js';
@@ -45,7 +44,7 @@ export function inlinedForEnabled(
   const { name, parameters, body } = definition;
   if (parameters.length === 0) return undefined;
   const usesEnabled =
-    getOrCompute(containsEnabled, definition, () => hasEnabled(body)) ||
+    containsEnabled.getOrInsertComputed(definition, () => hasEnabled(body)) ||
     operands.some((operand) => operand.op === 'lambda' && hasEnabled(operand));
   if (!usesEnabled) return undefined;
   if (!analysis.isRecursive(definition)) {

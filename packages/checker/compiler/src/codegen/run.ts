@@ -1,6 +1,5 @@
 import { EvaluationError, parseValue } from '@synod/tla';
 import { isStackOverflow } from '@synod/tla/internal';
-import { getOrCompute } from '../cache.js';
 import { TreeStore } from '../trees/store.js';
 import type { Factory } from '../unroll.js';
 import { fromTla } from '../values/convert.js';
@@ -38,15 +37,13 @@ export function runCode(
   globals: Readonly<Record<string, unknown>>,
 ): unknown {
   const { spans, constants, recursions: programRecursions } = data;
-  const evaluated = getOrCompute(
-    getOrCompute(evaluatedConstants, internTable, () => new WeakMap()),
-    data,
-    () => ({}),
-  );
+  const evaluated = evaluatedConstants
+    .getOrInsertComputed(internTable, () => new WeakMap())
+    .getOrInsertComputed(data, () => ({}));
   recursions.set(internTable, [...(recursions.get(internTable) ?? []), ...programRecursions]);
   const values = constants.map((text) => fromTla(parseValue(text)));
   const parameters = ['R', 'S', 'K', 'C', ...Object.keys(globals)];
-  const compiled = getOrCompute(factories, data, () => []);
+  const compiled = factories.getOrInsertComputed(data, () => []);
   if (compiled.length < maxCompilations) {
     // The comment keeps V8 from reusing the previous compilation.
     const source = `'use strict'; // ${compiled.length}\n${code}`;

@@ -1,6 +1,5 @@
 // Finds the conditions of a next-state relation.
 import { operations } from '../builtins/table.js';
-import { getOrCompute } from '../cache.js';
 import type { Definition, Formula, Local } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { subformulas } from '../ir/traverse.js';
@@ -74,7 +73,7 @@ export function findConditions({ nextAction: next, lowering }: Lowered, modules:
     if (formula.op === 'call' && !facts.isEvaluatedOnce(formula.definition)) {
       const { definition } = formula;
       const key = `${definition.id} ${isTested}`;
-      const own = getOrCompute(testedNames, key, () => new Set());
+      const own = testedNames.getOrInsertComputed(key, () => new Set());
       const isNew = !visited.has(key);
       visited.add(key);
       if (isNew) visit(definition.body, isTested, definition.inner ? owner : definition, own);

@@ -1,5 +1,4 @@
 import { ensureCapacity } from '@synod/spec/internal';
-import { getOrCompute } from '../cache.js';
 import type { Emit } from '../engine.js';
 import type { Span } from '../parse/syntax.js';
 import { elementsOf } from '../values/primitives.js';
@@ -172,7 +171,7 @@ export class Actions {
     const { trees, lists } = this.#tables;
     const { node, answer, isSplit } = frame;
     source?.markScanned();
-    return getOrCompute(this.#loopsByPath, lists.append(lists.append(node, answer), position), () => {
+    return this.#loopsByPath.getOrInsertComputed(lists.append(lists.append(node, answer), position), () => {
       const memoized = trees.memoize((argument) =>
         this.#evaluate(action, [...choices, { position, argument, isSplit }]),
       );

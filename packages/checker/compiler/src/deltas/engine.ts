@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { Emit, Engine, EngineProperty } from '../engine.js';
 import type { Property } from '../ir/model.js';
 import type { KeyedEngine } from '../search/state-keys.js';
@@ -200,7 +199,7 @@ export class DeltaEngine {
     const formulas = lowered.probes?.filter(({ temporal }) => temporal.length === 0) ?? [];
     const loaded = new WeakMap<Engine, readonly EngineProperty[]>();
     const probesOf = (engine: Engine): readonly EngineProperty[] =>
-      getOrCompute(loaded, engine, () => engine.probes?.() ?? []);
+      loaded.getOrInsertComputed(engine, () => engine.probes?.() ?? []);
     this.#isSearchOver = true;
     return probesOf(plain).map(({ name, always, step }, i) => ({
       name,

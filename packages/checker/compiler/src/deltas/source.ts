@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { unknownSpan } from '../values/errors.js';
 import { equal } from '../values/primitives.js';
 import type { ConcreteValue } from '../values/types.js';
@@ -45,8 +44,7 @@ export class Source {
   /** A filter is evaluated on every element even if its result is not used, so the frame owes that pass. */
   filter(test: MemoizedFunction): Source {
     const { tables, variable, side, filters } = this;
-    const source = getOrCompute(
-      this.#filtered,
+    const source = this.#filtered.getOrInsertComputed(
       test,
       () => new Source(tables, variable, side, [...filters, test]),
     );
@@ -166,7 +164,7 @@ export class Source {
   }
 
   #query(name: string | MemoizedFunction, compute: () => number): CachedQuery {
-    return getOrCompute(this.#queries, name, () => this.tables.trees.query(compute));
+    return this.#queries.getOrInsertComputed(name, () => this.tables.trees.query(compute));
   }
 
   #read(name: string | MemoizedFunction, compute: () => number): number {

@@ -1,5 +1,4 @@
 import { filterOf } from '../builtins/sets.js';
-import { getOrCompute } from '../cache.js';
 import type { Span } from '../parse/syntax.js';
 import { maskedWord, wordOf } from '../values/intern-table.js';
 import { elementsOf, setOf } from '../values/primitives.js';
@@ -57,7 +56,7 @@ export class Subformulas {
     const { cursor, trees } = this.#tables;
     const key = trees.frame.isSplit ? this.#keyOf(captures) : 0;
     if (key === 0) return evaluate();
-    const query = getOrCompute(this.#queries, key, () =>
+    const query = this.#queries.getOrInsertComputed(key, () =>
       trees.query(trees.memoize(() => this.#resultOf(evaluate()))),
     );
     const result = trees.ask(query);
@@ -111,7 +110,7 @@ export class Subformulas {
     if (source === undefined || key === 0) return undefined;
     const { facts, trees, lists } = this.#tables;
     const { side } = source;
-    return getOrCompute(this.#functions, lists.append(key, side), () =>
+    return this.#functions.getOrInsertComputed(lists.append(key, side), () =>
       trees.memoize((fact) => {
         trees.frame.answers.set(2 * (facts.slotOf[fact] as number) + side, fact);
         return this.#resultOf(body(facts.keyOf(fact)));
@@ -122,7 +121,7 @@ export class Subformulas {
   #resultOf(operand: Operand): number {
     const value = operand instanceof TrackedValue && operand.form === 'scalar' ? operand.force() : operand;
     if (value instanceof TrackedValue || isLazy(value)) return opaque;
-    return getOrCompute(this.#results, value, () => this.#values.push(value) - 1);
+    return this.#results.getOrInsertComputed(value, () => this.#values.push(value) - 1);
   }
 
   /** 0 if the closure cannot be identified. A lazy value has a cache, which would hide reads from later frames. */
@@ -148,7 +147,7 @@ export class Subformulas {
   /** Negative, unlike the key of a closure. */
   #keyOfTrackedValue({ source, form, patch, slot }: TrackedValue): number {
     if (patch.size > 0) return 0;
-    const id = getOrCompute(this.#sources, source, () => emptyList + this.#sources.size);
+    const id = this.#sources.getOrInsertComputed(source, () => emptyList + this.#sources.size);
     return -this.#tables.lists.append(id, form === 'set' ? -2 : slot);
   }
 }

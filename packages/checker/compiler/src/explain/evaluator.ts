@@ -9,7 +9,6 @@ import {
 } from '@synod/tla';
 import { counted } from '@synod/tla/internal';
 import { requireBoolean } from '../builtins/table.js';
-import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import { moduleEnvironment } from '../lower/environment.js';
@@ -265,7 +264,7 @@ function queryFinder(
 ): (name: string, parameters: readonly TlaValue[]) => CompiledQuery {
   const queries = new Map<string, CompiledQuery>();
   return (name, { length }) => {
-    const query = getOrCompute(queries, name, () =>
+    const query = queries.getOrInsertComputed(name, () =>
       compileQuery(definitionNamed(name, scope, context), context),
     );
     if (query.arity === length) return query;
@@ -309,7 +308,7 @@ function eventExplainers(
         const action = asDefinition(definitionNamed(name, scope, context), context);
         // The fallback, `guards`, throws the error for a wrong number of parameters.
         if (action.parameters.length !== actuals.length) return undefined;
-        const tree = getOrCompute(trees, name, () => compileActionTree({ action }, context) ?? null);
+        const tree = trees.getOrInsertComputed(name, () => compileActionTree({ action }, context) ?? null);
         const start = { state: read(before), parameters: actuals.map((item) => fromTla(item)), mismatches };
         return tree === null ? undefined : explainEvent(tree, start);
       });
@@ -409,7 +408,7 @@ export function missingValue(variable: string): ConcreteValue {
 export function stateReader(variables: readonly string[]): (state: State) => readonly ConcreteValue[] {
   const cache = new WeakMap<object, ConcreteValue>();
   const read = (value: TlaValue): ConcreteValue =>
-    typeof value === 'object' ? getOrCompute(cache, value, () => fromTla(value)) : fromTla(value);
+    typeof value === 'object' ? cache.getOrInsertComputed(value, () => fromTla(value)) : fromTla(value);
   return (state) => {
     const unknown = Object.keys(state).find((name) => !variables.includes(name));
     if (unknown !== undefined)

@@ -1,5 +1,4 @@
 import { EvaluationError, key, type Place, product, set, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import type { Formula } from '../ir/formula.js';
 import { placeOf, type Span } from '../parse/syntax.js';
 import { fromTla, toTla } from '../values/convert.js';
@@ -327,7 +326,7 @@ const printOrderCache = new WeakMap<readonly ConcreteValue[], readonly ConcreteV
 
 /** Sorts elements in the order in which they are printed. This order breaks ties between equally close witnesses. */
 export function inPrintOrder(elements: readonly ConcreteValue[]): readonly ConcreteValue[] {
-  return getOrCompute(printOrderCache, elements, () =>
+  return printOrderCache.getOrInsertComputed(elements, () =>
     set(elements.map((element) => toTla(element))).elements.map((value) => fromTla(value)),
   );
 }

@@ -1,5 +1,4 @@
 // Finds where the steps of a trace specification index a constant sequence of records by a cursor.
-import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import type { Formula } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
@@ -44,7 +43,7 @@ export function findLogReads(steps: readonly Formula[], lowering: Lowering): rea
       const cursor = cursorOf(formula.argument, offset, lowering);
       if (cursor !== undefined && contains(formula.function, isRecordSource)) {
         const read = { ...cursor, log: withoutLets(formula.function, lowering) };
-        getOrCompute(found, structureOf(read), () => ({ read, uses: 0 })).uses++;
+        found.getOrInsertComputed(structureOf(read), () => ({ read, uses: 0 })).uses++;
         // `Log[l']` counts as `Log[l + 1]` whatever the stride, so it needs no correction.
         if (offset > 0 || facts.reads(formula).next.size > 0) strides.push({ ...cursor, offset: 1 });
         return read.offset;

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { Formula } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
 import type { Span } from '../parse/syntax.js';
@@ -14,7 +13,7 @@ const texts = new WeakMap<Formula, string>();
 
 /** The source of a formula on one line, with parentheses where the columns of its bullets gave the grouping. */
 export const formulaText = (formula: Formula): string =>
-  getOrCompute(texts, formula, () => groupedText(formula, subformulas));
+  texts.getOrInsertComputed(formula, () => groupedText(formula, subformulas));
 
 const bullet = /^(?:\/\\|\\\/|[∧∨])/;
 /** Operators that bind no tighter than a bullet, or that extend as far as they can. */

@@ -1,7 +1,6 @@
 // Finds the conjuncts of an invariant or a safety property that are false at the end of a behaviour.
 
 import { type Config, key, product, type TlaSet, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { builtin, call, constant, type Formula } from '../ir/formula.js';
 import { inlineCall, substitute } from '../ir/substitute.js';
@@ -201,7 +200,7 @@ export class ViolationExplainer {
     // A definition without an action name counts as a library operator, whose body is not explained.
     const compile = (): CompiledQuery =>
       compileQuery({ ...asDefinition(formula, context), action: '' }, context);
-    return getOrCompute(this.#queries, formula, compile);
+    return this.#queries.getOrInsertComputed(formula, compile);
   }
 }
 

@@ -1,5 +1,4 @@
 // Flattens the plan of an action into its alternatives.
-import { getOrCompute } from '../cache.js';
 import { builtin, constant, type Formula, type FormulaBound, type Local, localUse } from '../ir/formula.js';
 import type { Plan, SharedPlan } from '../ir/plan.js';
 import type { Lowering } from '../lower/environment.js';
@@ -36,7 +35,7 @@ export function branchesOf(root: Plan, lowering: Lowering): readonly Branch[] {
     if (++visited > maxVisitedSteps) throw new Unrecognized();
     const require = (condition: Formula, before = branch): Branch => {
       const create = (): readonly Clause[] => clausesOf(condition, before, lowering);
-      const added = plan.step === 'branch' ? create() : getOrCompute(clauses, plan, create);
+      const added = plan.step === 'branch' ? create() : clauses.getOrInsertComputed(plan, create);
       return { ...before, conditions: [...before.conditions, ...added] };
     };
     const { span } = plan;
@@ -46,7 +45,7 @@ export function branchesOf(root: Plan, lowering: Lowering): readonly Branch[] {
       case 'every':
         return visit(plan.next, require(universal(plan)));
       case 'assign': {
-        const added = getOrCompute(clauses, plan, () =>
+        const added = clauses.getOrInsertComputed(plan, () =>
           clausesOf(plan.value, branch, lowering, plan.variable),
         );
         return visit(plan.next, { ...branch, assignments: [...branch.assignments, ...added] });

@@ -1,6 +1,5 @@
 import { equal, modelValue, product, TlaSet, type TlaValue } from '@synod/tla';
 import { isExact, KnownParts, mayBeEqual, type PartialValue } from '@synod/tla/internal';
-import { getOrCompute } from '../cache.js';
 import type { Formula, Local } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { planOfAction } from '../plan/query/specialize.js';
@@ -50,7 +49,7 @@ export class FootprintAnalysis {
 
   ofStep(action: string, parameters: readonly PartialValue[]): Footprint {
     const lowered = this.#lowered;
-    const binders = getOrCompute(this.#binders, action, () => {
+    const binders = this.#binders.getOrInsertComputed(action, () => {
       const plan = planOfAction(lowered, action);
       return (plan && ifRecognized(() => branchesOf(plan, lowered.lowering).map(binderOf))) ?? 'unrecognized';
     });
@@ -61,7 +60,7 @@ export class FootprintAnalysis {
   /** What an operator without parameters reads. */
   ofOperator(name: string): readonly Access[] {
     const { operators, lowering } = this.#lowered;
-    return getOrCompute(this.#operators, name, () => {
+    return this.#operators.getOrInsertComputed(name, () => {
       const body = operators.get(name)?.definition().body;
       const reads = body && ifRecognized(() => readsOf(normalize(body, lowering), 0));
       return (reads?.map((read) => bound(read, new Map())) ?? this.everything.accesses).map(

@@ -3,7 +3,7 @@
 import type { Label } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import { InputError, type TlaValue } from '@synod/tla';
-import { getOrCompute, lazily } from '../cache.js';
+import { lazily } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import type { EngineHeap } from '../engine-heap.js';
 import type { Lowered } from '../ir/model.js';
@@ -51,7 +51,7 @@ export class InPlaceState {
     const keys = this.values.map((value) => {
       if (typeof value !== 'object') return String(value);
       const key = inUniverse(universe, new Budget(maxKeyWork), () => attempt(() => keyOf(value)));
-      return key ?? getOrCompute(universe.identities, value, () => ++universe.lastId);
+      return key ?? universe.identities.getOrInsertComputed(value, () => ++universe.lastId);
     });
     return JSON.stringify(keys);
   }

@@ -1,6 +1,5 @@
 // Compares values with the JSON of a valid pattern. Any doubtful case gives up, so both answers are certain.
 import type { Json } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import type { Known } from '../plan/query/operators.js';
 import { type Condition, lookUp } from './loops/indexes.js';
 import { giveUp } from './values/budget.js';
@@ -51,7 +50,7 @@ export class LoggedValues {
     const text = typeof json === 'object' ? JSON.stringify(json) : undefined;
     if (text === undefined || text.length > maxKnownLength) return this.#knownValue(json);
     if (this.#known.size === maxKnownValues) this.#known.clear();
-    return getOrCompute(this.#known, text, () => this.#knownValue(json));
+    return this.#known.getOrInsertComputed(text, () => this.#knownValue(json));
   }
 
   /** @param isWhole whether an object must list every argument */
@@ -140,8 +139,7 @@ export class LoggedValues {
       const part = isArray ? entry(asSequence(row), Number(name) + 1) : this.#field(row, name);
       return typeof part === 'symbol' ? part.description : typeof part === 'object' ? undefined : part;
     };
-    const conditions = getOrCompute(
-      this.#indexes,
+    const conditions = this.#indexes.getOrInsertComputed(
       listText(Number(isArray), names),
       (): readonly Condition[] => [
         { relation: 'filter', column: (row) => names.every((name) => partOf(row, name) !== undefined) },

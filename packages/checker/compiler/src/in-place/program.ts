@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { call as callOf, type Formula } from '../ir/formula.js';
 import type { Lowered, Named } from '../ir/model.js';
 import { planOfAction } from '../plan/query/specialize.js';
@@ -61,12 +60,13 @@ export class InPlaceProgram {
   /** @param logged undefined for the next-state relation */
   action(logged: string | undefined): Action {
     return (
-      this.#actions.get(logged) ?? getOrCompute(this.#actions, logged, () => this.#compileAction(logged))
+      this.#actions.get(logged) ??
+      this.#actions.getOrInsertComputed(logged, () => this.#compileAction(logged))
     );
   }
 
   operator(logged: string): OfState<Value> {
-    return getOrCompute(this.#operators, logged, () => {
+    return this.#operators.getOrInsertComputed(logged, () => {
       const definition =
         this.#lowered.operators.get(this.#names.operator(logged) ?? '')?.definition() ??
         giveUp('an unknown operator');
@@ -79,7 +79,7 @@ export class InPlaceProgram {
 
   /** The invariants and the safety properties with these names. The parts for initial states are left out. */
   checks(names: readonly string[]): Checks {
-    return getOrCompute(this.#checks, names.join(), () => {
+    return this.#checks.getOrInsertComputed(names.join(), () => {
       const [invariants, properties] = [this.#lowered.invariants, this.#lowered.properties];
       const isNamed = ({ name }: Pick<Named, 'name'>): boolean => names.includes(name);
       if (!names.every((wanted) => [...invariants, ...properties].some(({ name }) => name === wanted)))

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { modelValueType } from '../values/compare.js';
 import {
   type ConcreteValue,
@@ -27,7 +26,7 @@ export class CommonType {
     if ((this.#kind ??= kind) !== kind) return false;
     if (typeof value !== 'object' || value.kind < SET) return true;
     if (countOf(value) > maxItems) return false;
-    const types = getOrCompute(this.#items, value.shape, () => []);
+    const types = this.#items.getOrInsertComputed(value.shape, () => []);
     return value.items.every((item, index) =>
       (types[value.kind === SET ? 0 : index] ??= new CommonType()).admits(item),
     );

@@ -1,7 +1,6 @@
 import { EvaluationError } from '@synod/tla';
 import { apply, functionOperations, itemOf } from '../builtins/functions.js';
 import { interval } from '../builtins/sets.js';
-import { getOrCompute } from '../cache.js';
 import type { Span } from '../parse/syntax.js';
 import { maxFlatSize } from '../trees/store.js';
 import { requireInteger } from '../values/errors.js';
@@ -64,7 +63,7 @@ function watch(run: Evaluation, result: boolean, passing: Passing, add: () => vo
 }
 
 function part<Key>(run: Evaluation, parts: Map<Key, Input>, key: Key, value: Value): Input {
-  const input = getOrCompute(parts, key, () => new Input(value));
+  const input = parts.getOrInsertComputed(key, () => new Input(value));
   addOnce(run, input.users);
   return input;
 }

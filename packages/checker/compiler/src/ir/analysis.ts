@@ -1,5 +1,5 @@
 import { operations } from '../builtins/table.js';
-import { getOrCompute } from '../cache.js';
+import { getOrComputeRecursive } from '../cache.js';
 import type { Definition, Formula, Local } from './formula.js';
 import { boundBy, type Name, subformulas } from './traverse.js';
 
@@ -50,7 +50,7 @@ export class StaticAnalysis {
 
   isRecursive(definition: Definition): boolean {
     const find = (): boolean => reachable(definitionsIn(definition.body)).has(definition);
-    return getOrCompute(this.#recursive, definition, find);
+    return this.#recursive.getOrInsertComputed(definition, find);
   }
 
   /** The free names of a formula: locals and LET definitions. */
@@ -78,7 +78,7 @@ export class StaticAnalysis {
     if (formula.op !== 'call') return booleanKinds.has(formula.op);
     const { definition } = formula;
     // A recursive call counts as unknown.
-    return getOrCompute(this.#booleans, definition, () => this.isBoolean(definition.body), false);
+    return getOrComputeRecursive(this.#booleans, definition, () => this.isBoolean(definition.body), false);
   }
 
   /** Whether a formula contains a temporal operator, directly or through definitions. */
@@ -96,7 +96,7 @@ export class StaticAnalysis {
   }
 
   #dependencies(formula: Formula): Dependencies {
-    return getOrCompute(this.#formulas, formula, () =>
+    return this.#formulas.getOrInsertComputed(formula, () =>
       this.#computeDependencies(formula, (part) => this.#dependencies(part)),
     );
   }
@@ -209,7 +209,7 @@ export class StaticAnalysis {
             : [];
       return [...direct, ...subformulas(formula).flatMap(visit)];
     };
-    return getOrCompute(this.#usedOutsideEnabled, definition, () => {
+    return this.#usedOutsideEnabled.getOrInsertComputed(definition, () => {
       if (!this.isRecursive(definition)) return new Set(visit(definition.body));
       const bodies = Array.from(reachable([definition]), ({ body }) => body);
       return new Set<Name | string>(['prime', ...definition.parameters, ...bodies.flatMap(localsIn)]);
@@ -229,7 +229,7 @@ export class StaticAnalysis {
    */
   strictDependencies(formula: Formula): Dependencies {
     // A recursive call adds nothing.
-    return getOrCompute(this.#strict, formula, () => this.#computeStrict(formula), none);
+    return getOrComputeRecursive(this.#strict, formula, () => this.#computeStrict(formula), none);
   }
 
   /**
@@ -308,7 +308,7 @@ function withoutNext(dependencies: Dependencies): Dependencies {
 const knownReads = new WeakMap<Dependencies, Reads>();
 
 function readsIn(dependencies: Dependencies): Reads {
-  return getOrCompute(knownReads, dependencies, () => {
+  return knownReads.getOrInsertComputed(dependencies, () => {
     const now = new Set<number>();
     const next = new Set<number>();
     for (const text of dependencies) {
@@ -324,7 +324,7 @@ const calledDefinitions = new WeakMap<Formula, ReadonlySet<Definition>>();
 
 /** The definitions that a formula calls directly, including from its own LET definitions. */
 export function definitionsIn(formula: Formula): ReadonlySet<Definition> {
-  return getOrCompute(calledDefinitions, formula, () => {
+  return calledDefinitions.getOrInsertComputed(formula, () => {
     const definitions = new Set(subformulas(formula).flatMap((part) => [...definitionsIn(part)]));
     return formula.op === 'call' ? definitions.add(formula.definition) : definitions;
   });

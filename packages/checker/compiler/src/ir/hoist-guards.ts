@@ -1,6 +1,5 @@
 // Loop-invariant code motion for action properties. Both states of a step are known, so a conjunct such as
 // `UNCHANGED log` can rule out an `\E` before any binding is tried.
-import { getOrCompute } from '../cache.js';
 import type { Lowering } from '../lower/environment.js';
 import { contains } from './analysis.js';
 import { builtin, type Definition, type Formula, splitBounds } from './formula.js';
@@ -62,7 +61,7 @@ function withGuards(
       if (definition.inner || lowering.facts.isRecursive(definition)) return formula;
       // Arguments are passed by name, so a guard that uses a parameter evaluates its argument.
       if (!formula.arguments.every((operand) => isCheap(operand, lowering))) return formula;
-      const copy = getOrCompute(copies, definition, () => {
+      const copy = copies.getOrInsertComputed(definition, () => {
         const body = visit(definition.body);
         return body === definition.body ? definition : { ...definition, id: lowering.nextId(), body };
       });

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { Lowering } from '../lower/environment.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { contains } from './analysis.js';
@@ -41,7 +40,7 @@ export function bindInstanceVariables(root: Formula, firstIndex: number, lowerin
 
   const definitionFor = (definition: Definition, entered: readonly number[]): Definition => {
     if (copied.has(definition)) return definition;
-    return getOrCompute(copies, `${definition.id} ${entered.join()}`, () => {
+    return copies.getOrInsertComputed(`${definition.id} ${entered.join()}`, () => {
       const { parameters, body, inner } = definition;
       const isBound = ({ replaces = [] }: Formula): boolean =>
         replaces.some(({ instance }) => !entered.includes(instance));
@@ -64,7 +63,7 @@ export function bindInstanceVariables(root: Formula, firstIndex: number, lowerin
     if (replaced !== undefined) {
       const { instance, name } = replaced;
       const value = convert({ ...formula, replaces: replaces.slice(position + 1) }, entered);
-      const { index } = getOrCompute(variables, `${instance} ${name}`, () => ({
+      const { index } = variables.getOrInsertComputed(`${instance} ${name}`, () => ({
         name,
         value,
         index: firstIndex + variables.size,

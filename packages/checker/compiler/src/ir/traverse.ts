@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { Definition, Formula, Local } from './formula.js';
 import type { Plan, PlanLabel } from './plan.js';
 
@@ -41,7 +40,7 @@ const childCache = new WeakMap<Formula | Plan, Children>();
 
 /** The direct children of a formula or a plan, in field order. */
 function childrenOf(node: Formula | Plan): Children {
-  return getOrCompute(childCache, node, () => {
+  return childCache.getOrInsertComputed(node, () => {
     const children: Children = { formulas: [], plans: [], bound: [] };
     const isUse = 'op' in node && ['local', 'operator', 'call'].includes(node.op);
     mapChildren(node, (child) => {

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { Formula } from './formula.js';
 import type { Lowered } from './model.js';
 import { type Child, mapChildren } from './traverse.js';
@@ -7,7 +6,7 @@ const evaluated = new WeakMap<Lowered, readonly Formula[]>();
 
 /** Every formula that the search or a check of a model may evaluate. */
 export function evaluatedFormulas(lowered: Lowered): readonly Formula[] {
-  return getOrCompute(evaluated, lowered, () => usedFormulas(lowered, new Map()));
+  return evaluated.getOrInsertComputed(lowered, () => usedFormulas(lowered, new Map()));
 }
 
 /** Whether a formula reads a JSON file, or is a sequence of records that is written out in the module. */

@@ -1,7 +1,6 @@
 import type { Config, InputError, Place as TextPlace } from '@synod/tla';
 import { placeAfter } from '@synod/tla/internal';
 import { operations } from '../builtins/table.js';
-import { getOrCompute } from '../cache.js';
 import { arityRemedy, undefinedNameRemedy } from '../diagnose/names.js';
 import { catchStackOverflow, errorAt } from '../parse/errors.js';
 import { isUntranslated, untranslatedHint } from '../parse/pluscal.js';
@@ -64,7 +63,7 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
   const { context } = root;
   const operators = new Map<DefinitionEntity, DefinedOperator>();
   const operator: LevelEnvironment['operator'] = (entity) =>
-    getOrCompute(operators, entity, () => {
+    operators.getOrInsertComputed(entity, () => {
       const { definition, scope } = entity;
       // A subexpression reference such as `Op(a)!2` binds the enclosing names a second time.
       const isSubexpression = /.!./.test(definition.name) && !scope.names.has(definition.name);

@@ -1,5 +1,4 @@
 import { key, product, type TlaSet, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { constant, type Formula } from '../ir/formula.js';
 import { inlineCall, substitute } from '../ir/substitute.js';
 import { subformulas } from '../ir/traverse.js';
@@ -51,7 +50,8 @@ export function isMachineClosed(
   const isDisjunct = (action: Formula): boolean => {
     const wanted = keyOf(action);
     return queue.some(
-      (part) => headOf(part) === headOf(action) && getOrCompute(keys, part, () => keyOf(part)) === wanted,
+      (part) =>
+        headOf(part) === headOf(action) && keys.getOrInsertComputed(part, () => keyOf(part)) === wanted,
     );
   };
   const impliesNext = (action: Formula): boolean =>

@@ -1,5 +1,4 @@
 import { InputError, SynodError, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { type CompiledQuery, compileQuery } from '../explain/query.js';
 import type { StaticAnalysis } from '../ir/analysis.js';
@@ -179,7 +178,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     assumptionsOf: (instance) => instanceAssumptions(instance, scope, lowering),
     isNested: (instance) => scope.context.instances[instance]?.around.context !== scope.context,
     replacedDefinitions: (name) =>
-      getOrCompute(replaced, name, () => replacedDefinitions(name, scope, lowering)),
+      replaced.getOrInsertComputed(name, () => replacedDefinitions(name, scope, lowering)),
     parse: async (text) => {
       const { units } = await parseModule(`---- MODULE Formula ----\nFormula ==\n${text}\n====`, 'formula');
       return lower((units[0] as Statement).body, scope);
@@ -286,7 +285,7 @@ function lowerUnbounded(expression: Expression, env: Environment, table: Constan
   if (element?.op !== 'local' || element.local !== locals[0] || set === undefined || !isConstant(set))
     return { op: 'choose', bound: { locals, tuple: false, set: universe(span), span }, body, span };
   // No set contains every value, so this CHOOSE is always defined.
-  return getOrCompute(table.nonMemberConstants, definitionOf(set) ?? set, (): Formula => {
+  return table.nonMemberConstants.getOrInsertComputed(definitionOf(set) ?? set, (): Formula => {
     const [name = 'chosen'] =
       [...env.scope.names].find(
         ([, entity]) => 'definition' in entity && entity.definition.body === expression,
@@ -381,7 +380,7 @@ function createEvaluator(
       compileQuery(source, { lowering, variables: names, texts: stringOrder, nextPlaceholders: [] });
     const query = integerRange
       ? compile(withBoundedIntegers(formula, integerRange, lowering))
-      : getOrCompute(queries, formula, () => compile(formula));
+      : queries.getOrInsertComputed(formula, () => compile(formula));
     return withTable(() => {
       const [before, after] = [now.map((value) => fromTla(value)), next.map((value) => fromTla(value))];
       return toTla(query.value([], before, after), formula.span);

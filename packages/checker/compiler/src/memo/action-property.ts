@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { StepPredicate } from '../engine.js';
 import type { WithTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
@@ -118,7 +117,9 @@ function createTermEncoders(
       return (states, at) => states[at + firstWord] as number;
     return memoizer.memoize(term.reads, (states, at) => {
       const value = withTable(() => speculate(() => term.value(states, at)));
-      return value === undefined ? failedTerm : getOrCompute(numbers, value, () => values.push(value) - 1);
+      return value === undefined
+        ? failedTerm
+        : numbers.getOrInsertComputed(value, () => values.push(value) - 1);
     });
   });
   return { encoders, valueOf: (number) => values[number] };

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { type MemoryUsage, MemoTable } from '../memo/table.js';
 import { unknownSpan } from '../values/errors.js';
 import { maskedWord } from '../values/intern-table.js';
@@ -68,7 +67,9 @@ export class Memoizer {
   partition<Item extends { readonly reads: ReadSet }>(all: readonly Item[]): readonly (readonly Item[])[] {
     const classes = new Map<string, Item[]>();
     for (const item of all)
-      getOrCompute(classes, signatureOf(this.#packed(item.reads), this.layout.width), () => []).push(item);
+      classes
+        .getOrInsertComputed(signatureOf(this.#packed(item.reads), this.layout.width), () => [])
+        .push(item);
     return [...classes.values()];
   }
 

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import {
   builtin,
   constant,
@@ -288,7 +287,7 @@ export function actionTerms(action: Formula, { facts: analysis }: Lowering): rea
   const visit = (formula: Formula, state: 'now' | 'next'): boolean => {
     const visitParts = (): boolean => subformulas(formula).every((part) => visit(part, state));
     const addTerm = (key: Definition | number): true =>
-      (getOrCompute(terms, key, () => ({ formula, now: false, next: false }))[state] = true);
+      (terms.getOrInsertComputed(key, () => ({ formula, now: false, next: false }))[state] = true);
     if (formula.op === 'variable') return addTerm(formula.index);
     if (formula.op === 'prime') return visit(formula.of, 'next');
     if (formula.op === 'unchanged') return visit(formula.of, 'next') && visitParts();

@@ -2,7 +2,6 @@
 
 import { InputError } from '@synod/tla';
 import { hasInvalidBytes, invalidBytesError } from '@synod/tla/internal';
-import { getOrCompute } from '../cache.js';
 import { type Locate, lineEnd, type Position } from './lexer.js';
 import { type Algorithm, findAlgorithm, sourceOf, type Translation } from './pluscal.js';
 
@@ -48,7 +47,8 @@ export function spliceTranslation(
   const [terminator = '\n'] = lines[start - 2]?.match(lineEnd) ?? [];
   const block = translated.lines.slice(start - 1, fresh.endLine).map((line) => line + terminator);
   const originsByLine = new Map<number, TokenOrigin[]>();
-  for (const token of output.origins) getOrCompute(originsByLine, start + token.line, () => []).push(token);
+  for (const token of output.origins)
+    originsByLine.getOrInsertComputed(start + token.line, () => []).push(token);
   const inFile = filePosition(source);
   const locate: Locate = ({ line, column }) => {
     if (line < start) return { line, column };

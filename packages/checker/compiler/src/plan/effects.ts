@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import type { StaticAnalysis } from '../ir/analysis.js';
 import type { Definition, Formula, Local } from '../ir/formula.js';
 import { expandUnchanged } from '../ir/substitute.js';
@@ -31,7 +30,7 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
   let entered: Set<Definition> | undefined;
   const effectsOf = (definition: Definition): Effects => {
     if (!analysis.isRecursive(definition) || entered === undefined)
-      return getOrCompute(cache, definition, () => traverse(definition));
+      return cache.getOrInsertComputed(definition, () => traverse(definition));
     // Only part of a cycle is visited from here, so the result is not cached.
     if (entered.has(definition)) return noEffects;
     entered.add(definition);

@@ -1,4 +1,4 @@
-import { getOrCompute } from '../cache.js';
+import { getOrComputeRecursive } from '../cache.js';
 import { constant, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
 import type { Plan, SharedPlan } from '../ir/plan.js';
 import { subformulas } from '../ir/traverse.js';
@@ -30,10 +30,13 @@ export function planJoin(
     if (end.label !== entry.label || terminals.has(then)) return then(end);
     // Flags that were bound inside the branch are out of scope after it.
     const flagged = [...end.flags.keys()].filter((index) => end.flags.get(index) !== entry.flags.get(index));
-    const { id } = getOrCompute(exits, [[...end.assigned], [...end.flags.keys()], flagged].join(' '), () => ({
-      id: lowering.nextId(),
-      ...withFlags(planner, end, flagged, span),
-    }));
+    const { id } = exits.getOrInsertComputed(
+      [[...end.assigned], [...end.flags.keys()], flagged].join(' '),
+      () => ({
+        id: lowering.nextId(),
+        ...withFlags(planner, end, flagged, span),
+      }),
+    );
     return { step: 'goto', id, arguments: flagsOf(end, flagged, span), span };
   };
   const sharedPlans = new Map<string, SharedPlan>();
@@ -87,7 +90,8 @@ export function inlinedSize(formula: Formula, effects: Planner['effects']): numb
   const size = subformulas(formula).reduce((sum, part) => sum + inlinedSize(part, effects), 1);
   if (formula.op !== 'call' || effects(formula).size === 0) return size;
   return (
-    size + getOrCompute(sizes, formula.definition, () => inlinedSize(formula.definition.body, effects), 0)
+    size +
+    getOrComputeRecursive(sizes, formula.definition, () => inlinedSize(formula.definition.body, effects), 0)
   );
 }
 
@@ -117,8 +121,7 @@ export function planSharedCall(
     [...analysis.reads(operand)[primed ? 'next' : 'now']].every((variable) => path.assigned.has(variable));
   if (!operands.every((operand, index) => variableNames[index] || isValue(operand, index)))
     return plan(formula);
-  const { id } = getOrCompute(
-    enclosing.sharedPlans,
+  const { id } = enclosing.sharedPlans.getOrInsertComputed(
     [definition.id, path.labelDepth, path.isInChoice, [...path.assigned], variableNames].join(' '),
     () => {
       const parameters = definition.parameters.map(({ name }) => newLocal({ nextId }, name));

@@ -1,5 +1,5 @@
 import { type Config, InputError, type Place as TextPlace } from '@synod/tla';
-import { getOrCompute, lazily } from '../cache.js';
+import { lazily } from '../cache.js';
 import type { StaticAnalysis } from '../ir/analysis.js';
 import {
   builtin,
@@ -139,7 +139,7 @@ function splitActions(modules: Modules, root: string, names: SpecificationNames,
   const nextBody = isNamed ? next.definition.body : next;
   const actions = new Map<string, readonly string[]>();
   for (const { action, call: use } of actionPaths(nextBody, lowering, new Set()))
-    getOrCompute(actions, action, () => use.definition.parameters.map(({ name }) => name));
+    actions.getOrInsertComputed(action, () => use.definition.parameters.map(({ name }) => name));
   if (nextName !== undefined) actions.set(nextName, []);
   return { linked, printScope, init, next, nextName, nextBody, actions, rest };
 }

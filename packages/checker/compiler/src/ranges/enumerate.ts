@@ -1,7 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { limitOf } from '@synod/tla/internal';
-import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { asDefinition, compileQuery, type QueryContext } from '../explain/query.js';
 import { isNondeterministic } from '../ir/analysis.js';
@@ -76,9 +75,9 @@ function columnReader(states: States, variables: readonly string[]): Column {
   const convert = (value: TlaValue): ConcreteValue =>
     value instanceof TlaSet ? setOf(value.elements.map(read), unknownSpan) : fromTla(value);
   const read = (value: TlaValue): ConcreteValue =>
-    typeof value === 'object' ? getOrCompute(cache, value, () => convert(value)) : fromTla(value);
+    typeof value === 'object' ? cache.getOrInsertComputed(value, () => convert(value)) : fromTla(value);
   return (variable) =>
-    getOrCompute(columns, variable, () => {
+    columns.getOrInsertComputed(variable, () => {
       const index = states.variables.indexOf(variables[variable] as string);
       if (index < 0) giveUp(`the graph has no variable ${variables[variable]}`);
       return Array.from({ length: states.size }, (_, state) => read(states.values(state)[index] as TlaValue));

@@ -1,6 +1,5 @@
 // Relates the false effects of an abstract action to the abstract variables that a step changes.
 import { key, TlaFunction, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import type { Conjunct } from '../explain/explainers.js';
 import { innermostConjuncts } from '../explain/innermost-conjuncts.js';
 import { conjunctFormulas } from '../explain/reads.js';
@@ -46,7 +45,7 @@ export function ruledOut(
   const formulas = innermostConjuncts(effects).flatMap(({ place }) => conjunctFormulas.get(place)?.[0] ?? []);
   const assigns = (part: Formula, variable: string): boolean => {
     if (part.op !== 'prime' && part.op !== 'unchanged') return false;
-    const assigned = getOrCompute(assignedBy, part, () => variablesIn(part.of, queries));
+    const assigned = assignedBy.getOrInsertComputed(part, () => variablesIn(part.of, queries));
     return assigned.length === 0 || assigned.some(([name]) => name === variable);
   };
   return changes.filter(({ variable }) =>

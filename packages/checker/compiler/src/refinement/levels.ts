@@ -1,5 +1,4 @@
 import { key, SynodError } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { constant, type Definition, type Formula, type Local } from '../ir/formula.js';
 import { inlineCall, substitute } from '../ir/substitute.js';
@@ -199,7 +198,7 @@ export class LevelFinder {
   #levelOf(instance: Instantiation, { property }: Position): Level | undefined {
     const id = `${this.#root.context.instances.indexOf(instance.context)} ${instance.name}`;
     const create = (): Level => ({ ...instance, properties: new Set(), initial: [], steps: [] });
-    const level = getOrCompute(this.#levels, id, create);
+    const level = this.#levels.getOrInsertComputed(id, create);
     if (property !== undefined) level.properties.add(property);
     return property === undefined && level.properties.size > 0 ? undefined : level;
   }

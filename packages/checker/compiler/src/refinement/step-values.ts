@@ -1,7 +1,6 @@
 // The values of an action's conjuncts in one step, for a reader who follows its source line by line.
 
 import { key, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { formulaText } from '../explain/one-line.js';
 import { call, type Formula, type Local } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
@@ -203,7 +202,7 @@ export class StepEvaluator {
     const { lowering } = this.#queries;
     const own = this.#condition(formula, scope);
     if (lowering.facts.isRecursive(definition) || !(isTop || this.#isAction(formula))) return own;
-    const body = getOrCompute(this.#bodies, formula, () =>
+    const body = this.#bodies.getOrInsertComputed(formula, () =>
       inlineCall(definition, formula.arguments, lowering),
     );
     const inner = this.#visit(body, scope);
@@ -227,9 +226,9 @@ export class StepEvaluator {
     { inputs, locals, wrap }: Scope,
     create = () => owner as Formula,
   ): TlaValue | undefined {
-    const compiled = getOrCompute(this.#compiled, owner, () => new Map<string, Query>());
+    const compiled = this.#compiled.getOrInsertComputed(owner, () => new Map<string, Query>());
     const ids = locals.map(({ id }) => id).join();
-    const query = getOrCompute(compiled, ids, () => this.#queries.compile(wrap(create()), locals));
+    const query = compiled.getOrInsertComputed(ids, () => this.#queries.compile(wrap(create()), locals));
     return attempt(() => query.value(inputs));
   }
 }

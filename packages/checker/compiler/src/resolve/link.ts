@@ -1,6 +1,5 @@
 import { InputError } from '@synod/tla';
 import { counted } from '@synod/tla/internal';
-import { getOrCompute } from '../cache.js';
 import { errorAt } from '../parse/errors.js';
 import {
   boundBy,
@@ -145,7 +144,7 @@ function addUnit(scope: Scope, unit: Unit): void {
         const name = { arity: 0, ...declaration };
         const kind = unit.type === 'constants' ? 'constant' : 'variable';
         const key = `${kind} ${name.name} ${name.arity}`;
-        const entity = getOrCompute(declarations, key, () => createEntity(kind, name));
+        const entity = declarations.getOrInsertComputed(key, () => createEntity(kind, name));
         declare(scope, name.name, entity, name.span);
       }
       return;

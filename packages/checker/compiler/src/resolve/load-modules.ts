@@ -1,6 +1,5 @@
 import { InputError, type Place } from '@synod/tla';
 import { libraryText } from '#library';
-import { getOrCompute } from '../cache.js';
 import { similarName } from '../diagnose/names.js';
 import { parseModule } from '../parse/module.js';
 import { type Module, placeOf } from '../parse/syntax.js';
@@ -145,7 +144,7 @@ const library = new Map<string, Promise<Module | undefined>>();
 
 /** A module from the built-in library, or undefined if there is none of that name. */
 function libraryModule(name: string): Promise<Module | undefined> {
-  return getOrCompute(library, name, () => loadLibraryModule(`${name}.tla`));
+  return library.getOrInsertComputed(name, () => loadLibraryModule(`${name}.tla`));
 }
 
 /** Whether Synod has its own version of a module that TLC or the community modules override in Java. */

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import {
   boundBy,
   type Definition,
@@ -13,9 +12,9 @@ export type ExpressionOf<Type extends Expression['type']> = Extract<Expression, 
 const subexpressionCache = new WeakMap<Entity, Map<string, Entity>>();
 
 export function subexpressionEntity(parent: DefinitionEntity, selectors: readonly string[]): Entity {
-  const cache = getOrCompute(subexpressionCache, parent, () => new Map<string, Entity>());
+  const cache = subexpressionCache.getOrInsertComputed(parent, () => new Map<string, Entity>());
   const name = [parent.definition.name, ...selectors].join('!');
-  return getOrCompute(cache, name, () => {
+  return cache.getOrInsertComputed(name, () => {
     const definition = selectSubexpression(parent.definition, selectors, name);
     return definition ? { ...parent, definition } : unsupportedSubexpression(name);
   });

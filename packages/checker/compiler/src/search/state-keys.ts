@@ -1,5 +1,4 @@
 import { key } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import type { Engine } from '../engine.js';
 import type { RowLayout } from './seen-set.js';
 
@@ -77,7 +76,7 @@ function projectionKey(engine: Engine, indices: readonly number[]): WriteKey {
 /** Assigns IDs to VIEW values, for an engine that does not intern them itself (with `viewWord`). */
 function createViewInterner(view: NonNullable<Engine['view']>): NonNullable<Engine['viewWord']> {
   const numbers = new Map<string, number>();
-  return (states, at) => getOrCompute(numbers, key(view(states, at)), () => numbers.size);
+  return (states, at) => numbers.getOrInsertComputed(key(view(states, at)), () => numbers.size);
 }
 
 /** Which of the cfg file's state-space reductions a search applies. A caller may have removed them from the engine. */

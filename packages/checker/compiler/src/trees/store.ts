@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { isStressTest } from '../platform.js';
 import { totalOrder } from '../values/compare.js';
 import {
@@ -146,11 +145,14 @@ export class TreeStore implements LargeValues {
     // The elements are sorted by kind first, so the two ends speak for all.
     const kind =
       isString(treeItem(tree, 0)) && isString(treeItem(tree, tree.size - 1)) ? 'record' : 'general';
-    return getOrCompute(internTable.shapes, domain.id, () => new TreeShape(kind, tree.size, low, domain));
+    return internTable.shapes.getOrInsertComputed(
+      domain.id,
+      () => new TreeShape(kind, tree.size, low, domain),
+    );
   }
 
   tupleShape(size: number): Shape {
-    return getOrCompute(this.#tupleShapes, size, () => new TreeShape('tuple', size, 1));
+    return this.#tupleShapes.getOrInsertComputed(size, () => new TreeShape('tuple', size, 1));
   }
 
   interval(low: number, size: number): InternedValue {

@@ -1,6 +1,6 @@
 // Finds the conditions that a violation of a check needs. They are found by their polarity, so it does not matter whether
 // one is written under `=>`, `~`, `\/` or IF.
-import { getOrCompute } from '../cache.js';
+import { getOrComputeRecursive } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { evidentTruth } from '../ir/evident-truth.js';
 import { builtin, constant, type Formula, type FormulaBound, isLibrary } from '../ir/formula.js';
@@ -84,7 +84,7 @@ function loopDepth(formula: Formula): number {
       parts.reduce((max, part) => Math.max(max, loopDepth(part)), 0)
     );
   };
-  return getOrCompute(loopDepths, formula, compute, Infinity);
+  return getOrComputeRecursive(loopDepths, formula, compute, Infinity);
 }
 
 /** A loop may be far too long without the conditions that precede it. */
@@ -317,7 +317,7 @@ class ConditionFinder {
     if (isLibrary(definition) || this.#lowering.facts.isRecursive(definition)) return;
     const hasPremise =
       position.isRequired &&
-      getOrCompute(this.#hasImplication, formula, () => contains(formula, isImplication));
+      this.#hasImplication.getOrInsertComputed(formula, () => contains(formula, isImplication));
     if (!hasPremise && this.#isRigid(formula, position)) return;
     if (this.#callsLeft[hasPremise ? 'premises' : 'others']-- > 0)
       visit(inlineCall(definition, operands, this.#lowering), position);

@@ -1,6 +1,6 @@
 // Vacuity detection by mutation: a check passes vacuously if it still holds with a part of it replaced by FALSE. Such a
 // mutant is a *probe*, and a violation of a probe is a *witness* that the part matters.
-import { getOrCompute, lazily } from '../cache.js';
+import { lazily } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { evidentTruth } from '../ir/evident-truth.js';
 import { builtin, constant, type Formula, newLocal } from '../ir/formula.js';
@@ -235,7 +235,7 @@ function conditionProbes(
       // The property itself may skip a large `\E`, but a probe could not.
       const isSlow = probe.steps.some(({ action }) => contains(action, ({ op }) => op === 'exists'));
       if (probe.temporal.length > 0 || isSlow) return [];
-      const context = getOrCompute(contexts, position.wrap, (): Probe => {
+      const context = contexts.getOrInsertComputed(position.wrap, (): Probe => {
         const reached = probeOf(condition, position.wrap(constant(false, root.span)));
         return { ...onStates(reached, lowering), role: 'guard', name: `${probe.name} reached` };
       });

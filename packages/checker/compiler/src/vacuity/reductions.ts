@@ -1,5 +1,4 @@
 // Finds the reasons why a search that ends normally may not have covered the model.
-import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { type Formula, isLibrary } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
@@ -37,7 +36,7 @@ export function asymmetricConstant(lowered: Lowered): Formula | undefined {
     const values = new Map<object, Value | undefined>();
     const valueOf = (formula: Formula): Value | undefined => {
       const identity = formula.op === 'call' && formula.arguments.length === 0 ? formula.definition : formula;
-      return getOrCompute(values, identity, () =>
+      return values.getOrInsertComputed(identity, () =>
         formula.op !== 'lambda' && lowering.facts.isConstant(formula)
           ? evaluate(formula, lowered)
           : undefined,

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { fromTree } from '../trees/store.js';
 import { newNode } from '../trees/tree.js';
 import {
@@ -41,7 +40,7 @@ export function copierFrom(source: InternTable): (value: ConcreteValue) => Concr
   // Versions of a collection share nodes, and so do their copies.
   const nodes = new Map<Tree, Tree>();
   const copyTree = (node: Tree): Tree =>
-    getOrCompute(nodes, node, () => {
+    nodes.getOrInsertComputed(node, () => {
       const { height, children } = node;
       return newNode(
         height,

@@ -1,6 +1,5 @@
 import { randomNumbers } from '@synod/spec/internal';
 import { hashOfKey } from '@synod/tla/internal';
-import { getOrCompute } from '../cache.js';
 import { evaluationContext, withContext } from './context.js';
 import { formatValue } from './format.js';
 import { internTable } from './intern-table.js';
@@ -53,5 +52,5 @@ const textHashes = new WeakMap<object, number>();
 
 function textHash(value: ConcreteValue): number {
   const compute = (): number => hashOfKey(formatValue(value));
-  return typeof value === 'object' ? getOrCompute(textHashes, value, compute) : compute();
+  return typeof value === 'object' ? textHashes.getOrInsertComputed(value, compute) : compute();
 }

@@ -1,7 +1,7 @@
 import type { TlaValue } from '@synod/tla';
 import { requireFunction } from '../builtins/functions.js';
 import { requireSet } from '../builtins/sets.js';
-import { getOrCompute, lazily } from '../cache.js';
+import { lazily } from '../cache.js';
 import { totalOrder } from './compare.js';
 import { fromTla, toTla } from './convert.js';
 import { fail, unknownSpan } from './errors.js';
@@ -55,7 +55,7 @@ export class ValuePermutation {
         unknownSpan,
       );
     if (!isFunction(value)) return value;
-    const { shape, sources } = getOrCompute(this.#shapes, value.shape, () => {
+    const { shape, sources } = this.#shapes.getOrInsertComputed(value.shape, () => {
       const images = value.shape.domain.map((argument) => this.apply(argument));
       const domain = setOf(images, unknownSpan);
       return { shape: shapeOn(domain), sources: domain.items.map((image) => images.indexOf(image)) };
@@ -194,7 +194,7 @@ export class GroupAction {
   }
 
   #internSubgroup(group: PermutationGroup): Subgroup {
-    const candidates = getOrCompute(this.#subgroups, group.order, () => []);
+    const candidates = this.#subgroups.getOrInsertComputed(group.order, () => []);
     const existing = candidates.find((other) => group.generators.every((item) => other.group.has(item)));
     if (existing !== undefined) return existing;
     const subgroup: Subgroup = { group, orbits: new Map(), cosets: new Map() };
@@ -204,7 +204,7 @@ export class GroupAction {
 
   #renaming(permutation: Permutation): ValuePermutation {
     const points = this.#points;
-    return getOrCompute(this.#renamings, permutation.join(), () => {
+    return this.#renamings.getOrInsertComputed(permutation.join(), () => {
       const pairs = permutation.map(
         (image, point) => [points[point], points[image]] as [ConcreteValue, ConcreteValue],
       );
@@ -213,7 +213,7 @@ export class GroupAction {
   }
 
   #coset(representative: Permutation, subgroup: Subgroup): Coset {
-    return getOrCompute(subgroup.cosets, representative.join(), () => {
+    return subgroup.cosets.getOrInsertComputed(representative.join(), () => {
       const { group } = subgroup;
       const members = lazily(() =>
         group.members().map((member) => this.#renaming(compose(representative, member))),

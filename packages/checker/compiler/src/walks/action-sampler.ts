@@ -1,4 +1,3 @@
-import { getOrCompute } from '../cache.js';
 import { failureFromError, type SearchFailure } from '../search/failure.js';
 import { drawCount } from '../values/random.js';
 import type { Stepper, Successor } from './stepper.js';
@@ -23,7 +22,7 @@ export class ActionSampler {
   constructor({ disjuncts }: Stepper, random: () => number) {
     const byAction = new Map<string | undefined, number[]>();
     for (const [index, { action }] of disjuncts.entries())
-      getOrCompute(byAction, action, () => []).push(index);
+      byAction.getOrInsertComputed(action, () => []).push(index);
     this.#actions = Array.from(byAction.values(), (instances) => ({ instances, weight: 1 }));
     this.#random = random;
   }

@@ -1,11 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import { IntList } from '@synod/spec/internal';
-import {
-  type ExtendedSpace,
-  getOrCreate,
-  matchingLabelMask,
-  type StepQuery,
-} from '@synod/state-space/internal';
+import { type ExtendedSpace, matchingLabelMask, type StepQuery } from '@synod/state-space/internal';
 import {
   anyStep,
   type Cut,
@@ -54,7 +49,7 @@ export function buildLattice(
       const successors = nextEvents(order, current.cut).map(({ process, index }) => {
         const cut = current.cut.with(process, index + 1);
         const cutKey = cut.join(' ');
-        const target = getOrCreate(next, cutKey, () => builder.cut(cut, size + 1));
+        const target = next.getOrInsertComputed(cutKey, () => builder.cut(cut, size + 1));
         return { kind: search.kinds[process]?.[index] as number, target };
       });
       // Hidden steps add entries to this map during the iteration.
@@ -176,7 +171,7 @@ export function eventSteps({ trace, search, space }: Validation, graph: StateGra
       } = kinds[kind] as (typeof kinds)[number];
       const cache = (observed[kind] ??= new Map<number, boolean>());
       const matchesObservation = (after: number): boolean =>
-        getOrCreate(cache, after, () => satisfiesChecks(checks, after));
+        cache.getOrInsertComputed(after, () => satisfiesChecks(checks, after));
       if ((eventQuery === undefined || repeats === true) && matchesObservation(state)) visit(-1, state);
       if (takesStep === false) return;
       const visitMatching: VisitStep = (step, to) => {

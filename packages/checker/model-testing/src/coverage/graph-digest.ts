@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import type { StateGraph } from '@synod/spec';
-import { getOrCreate } from '@synod/state-space/internal';
 import { key } from '@synod/tla';
 
 const digestCache = new WeakMap<StateGraph, string>();
@@ -13,7 +12,7 @@ const chunkLength = 1 << 16;
  * IDs.
  */
 export function graphDigest(graph: StateGraph): string {
-  return getOrCreate(digestCache, graph, () => digestOf(graph));
+  return digestCache.getOrInsertComputed(graph, () => digestOf(graph));
 }
 
 function digestOf(graph: StateGraph): string {

@@ -3,7 +3,6 @@ import type { StateGraph } from '@synod/spec';
 import {
   type ExtendedSpace,
   exactPattern,
-  getOrCreate,
   infinityIn,
   type SpaceStep,
   type StateSpace,
@@ -115,7 +114,7 @@ function createActionLookup(
   const cache = new Map<string, readonly number[]>();
   return (from, { label, to }) => {
     if (actions.includes(label.action)) return [actions.indexOf(label.action)];
-    return getOrCreate(cache, `${from} ${to}`, () => {
+    return cache.getOrInsertComputed(`${from} ${to}`, () => {
       const after = space.values(to).map((value) => exactPattern(value, toJson(value)));
       const steps = Array.from(space.steps(from, { action: undefined, parameters: [], after }));
       const ids = steps.filter((step) => step.to === to).map((step) => actions.indexOf(step.label.action));

@@ -2,7 +2,6 @@ import type { Label } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import {
   type ExtendedSpace,
-  getOrCreate,
   type LabelledStates,
   type Model,
   type NextLabels,
@@ -79,7 +78,7 @@ export function sampleLabels(space: StateSpace, start?: number): readonly Label[
 
 function firstOfEachAction(labels: readonly Label[]): readonly Label[] {
   const byAction = new Map<string, Label[]>();
-  for (const label of labels) getOrCreate(byAction, label.action, () => []).push(label);
+  for (const label of labels) byAction.getOrInsertComputed(label.action, () => []).push(label);
   return [...byAction.values()].flatMap((group) => group.slice(0, maxLabelsPerAction));
 }
 

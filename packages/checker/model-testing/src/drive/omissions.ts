@@ -1,10 +1,4 @@
-import {
-  getOrCreate,
-  type OmittedPart,
-  omittedParts,
-  type StateSpace,
-  traceKey,
-} from '@synod/state-space/internal';
+import { type OmittedPart, omittedParts, type StateSpace, traceKey } from '@synod/state-space/internal';
 import type { Check } from '@synod/trace-validation/internal';
 import { withoutHidden } from './hidden-variables.js';
 
@@ -53,7 +47,7 @@ const maxPaths = 10;
 export function createOmissionLog(): OmissionLog {
   const paths = new Map<string, Set<string>>();
   const list = ({ variable, path }: Omission): void => {
-    const listed = getOrCreate(paths, variable, () => new Set<string>());
+    const listed = paths.getOrInsertComputed(variable, () => new Set<string>());
     if (!listed.has(path)) listed.add(listed.size < maxPaths ? path : variable);
   };
   let first: ReadonlyMap<string, Omission> | undefined;

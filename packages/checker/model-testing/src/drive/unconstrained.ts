@@ -1,7 +1,7 @@
 // A constraint only bounds the search: the specification still allows the steps that the state graph omits.
 
 import type { Label } from '@synod/spec';
-import { type ExtendedSpace, getOrCreate, matches, type StateSpace } from '@synod/state-space/internal';
+import { type ExtendedSpace, matches, type StateSpace } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { stepLookup } from '../behaviour/by-labels.js';
 import type { Observation } from './observer.js';
@@ -48,7 +48,7 @@ function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedSt
   const cache = new Map<string, readonly (readonly number[])[] | undefined>();
   // A specification need not be well defined beyond its constraints.
   const successors = (label: Label): readonly (readonly number[])[] | undefined =>
-    getOrCreate(cache, label.key, () =>
+    cache.getOrInsertComputed(label.key, () =>
       unlessInputError(() => states.map((state) => stepsOf(state, label).map(({ to }) => to)), 'evaluation'),
     );
   return {

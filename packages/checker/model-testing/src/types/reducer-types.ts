@@ -1,11 +1,5 @@
 import type { StateGraph } from '@synod/spec';
-import {
-  type ExtendedSpace,
-  getOrCreate,
-  type NativeEvent,
-  nativeEvents,
-  ValueLayout,
-} from '@synod/state-space/internal';
+import { type ExtendedSpace, type NativeEvent, nativeEvents, ValueLayout } from '@synod/state-space/internal';
 import type { Json, TlaValue } from '@synod/tla';
 import { addValue, emptyShape, shapeType } from './state-types.js';
 import { literal, propertyName } from './type-text.js';
@@ -28,7 +22,7 @@ function eventTypes(space: ExtendedSpace, graph: StateGraph): string {
   const { labels } = (space.eventLabels ?? space.nextLabels)?.(graph) ?? graph;
   const byAction = new Map<string, NativeEvent[]>();
   for (const event of nativeEvents(labels, (action) => space.actions.get(action)?.formals))
-    getOrCreate(byAction, event.type, () => []).push(event);
+    byAction.getOrInsertComputed(event.type, () => []).push(event);
   // Sorted, so that a module and its export give the same text.
   const variants = [...byAction.keys()].toSorted().map((action) => {
     const events = byAction.get(action) ?? [];

@@ -29,14 +29,16 @@ export function emptyShape(): Shape {
 /** Widens a shape to include a value in the trace format. `{"#number": true}` stands for every number. */
 export function addValue(shape: Shape, value: Json, depth = 0): void {
   if (typeof value !== 'object' || value === null) {
-    const values = getOrInsert(shape.primitives, typeof value, () => new Set<Json>());
+    const values = shape.primitives.getOrInsertComputed(typeof value, () => new Set<Json>());
     if (values.size <= maxLiterals) values.add(value);
   } else if (depth >= maxDepth) {
     shape.opaque.add('unknown');
   } else if (isArray(value)) {
     const length = Math.min(value.length, maxTupleLength + 1);
     const count = length > maxTupleLength ? 1 : length;
-    const positions = getOrInsert(shape.sequences, length, () => Array.from({ length: count }, emptyShape));
+    const positions = shape.sequences.getOrInsertComputed(length, () =>
+      Array.from({ length: count }, emptyShape),
+    );
     for (const [i, element] of value.entries()) addValue(positions[i % count] as Shape, element, depth + 1);
   } else {
     addObject(shape, value, depth + 1);
@@ -48,7 +50,7 @@ function addObject(shape: Shape, value: { readonly [name: string]: Json }, depth
   if (digits !== undefined) {
     shape.opaque.add('bigint');
   } else if ('#number' in value) {
-    getOrInsert(shape.primitives, 'number', () => new Set<Json>());
+    shape.primitives.getOrInsertComputed('number', () => new Set<Json>());
     shape.opaque.add('number');
   } else if (elements !== undefined) {
     shape.elements ??= emptyShape();
@@ -63,15 +65,10 @@ function addObject(shape: Shape, value: { readonly [name: string]: Json }, depth
     const names = Object.keys(value).toSorted();
     // Once there are too many variants they are merged anyway, so further ones share an entry.
     const variant = shape.records.size > maxVariants ? '' : JSON.stringify(names);
-    const fields = getOrInsert(shape.records, variant, () => new Map<string, Shape>());
-    for (const name of names) addValue(getOrInsert(fields, name, emptyShape), value[name] as Json, depth);
+    const fields = shape.records.getOrInsertComputed(variant, () => new Map<string, Shape>());
+    for (const name of names)
+      addValue(fields.getOrInsertComputed(name, emptyShape), value[name] as Json, depth);
   }
-}
-
-function getOrInsert<K, T>(map: Map<K, T>, key: K, create: () => T): T {
-  const value = map.get(key) ?? create();
-  map.set(key, value);
-  return value;
 }
 
 /** The TypeScript type of all values in these shapes. */
@@ -129,8 +126,8 @@ type Fields = ReadonlyMap<string, readonly Shape[]>;
 function recordTypes(shapes: readonly Shape[]): readonly string[] {
   const variants = new Map<string, Map<string, Shape[]>>();
   for (const [variant, fields] of shapes.flatMap((shape) => [...shape.records])) {
-    const merged = getOrInsert(variants, variant, () => new Map<string, Shape[]>());
-    for (const [name, field] of fields) getOrInsert(merged, name, () => []).push(field);
+    const merged = variants.getOrInsertComputed(variant, () => new Map<string, Shape[]>());
+    for (const [name, field] of fields) merged.getOrInsertComputed(name, () => []).push(field);
   }
   const all = [...variants.values()];
   const fields = all.flatMap((variant) => [...variant]);

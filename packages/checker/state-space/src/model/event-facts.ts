@@ -18,7 +18,7 @@ import {
 import type { Label } from '@synod/spec';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { withRelativePath } from '../conjunct.js';
-import { getOrCreate, once } from '../memoize.js';
+import { once } from '../memoize.js';
 
 /** How a front end names steps unless the option `events` does. `any` accepts each definition on the call path. */
 export type DefaultNaming = Exclude<Naming, readonly string[]> | 'any';
@@ -93,7 +93,7 @@ export function eventFacts({
     },
     unnamedSteps: once(() => (events === undefined ? [] : unnamedSteps(lowered() as Lowered, events))),
     droppedGuards: (naming) =>
-      getOrCreate(guards, naming, () => {
+      guards.getOrInsertComputed(naming, () => {
         const model = lowered();
         return model === undefined
           ? { guards: [], remedy: undefined }

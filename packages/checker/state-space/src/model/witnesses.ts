@@ -1,7 +1,6 @@
 // A few transitions of each call path, chosen so that a program which lacks a parameter fails one of them.
 import { type Label, type StateGraph, shortestPaths } from '@synod/spec';
 import { key, type TlaValue } from '@synod/tla';
-import { getOrCreate } from '../memoize.js';
 
 /** A shortest behaviour that ends with a transition, as indices into the graph's steps. */
 export interface Witness {
@@ -38,11 +37,11 @@ export function witnessesOf(graph: StateGraph): ReadonlyMap<string, readonly Wit
     for (let step = offsets[from] as number; step < (offsets[from + 1] as number); step++) {
       sources[step] = from;
       const { action } = labelOf(step);
-      if (targets[step] === from) getOrCreate(stuttering, action, () => step);
-      else getOrCreate(here, action, () => []).push(step);
+      if (targets[step] === from) stuttering.getOrInsertComputed(action, () => step);
+      else here.getOrInsertComputed(action, () => []).push(step);
     }
     for (const [action, steps] of here) {
-      const sample = getOrCreate(samples, action, () => ({
+      const sample = samples.getOrInsertComputed(action, () => ({
         varied: [],
         values: new Set<string>(),
         widest: [],
@@ -62,7 +61,7 @@ export function witnessesOf(graph: StateGraph): ReadonlyMap<string, readonly Wit
   const witnesses = new Map<string, readonly Witness[]>();
   for (const [action, { varied, widest }] of samples)
     witnesses.set(action, Array.from(new Set([...varied, ...widest.slice(0, maxStepsPerSample)]), witness));
-  for (const [action, step] of stuttering) getOrCreate(witnesses, action, () => [witness(step)]);
+  for (const [action, step] of stuttering) witnesses.getOrInsertComputed(action, () => [witness(step)]);
   return witnesses;
 }
 

@@ -1,6 +1,5 @@
 // The states that a breadth-first search of a program has found. How a state is reached and expanded is up to the caller.
 import { ensureCapacity, IntList } from '@synod/spec/internal';
-import { getOrCreate } from '../memoize.js';
 import type { Identity } from './state-interner.js';
 
 /** The variants of a state can be factorially many, so by default they get about this many calls in all. */
@@ -87,7 +86,7 @@ export class ProgramStates<State extends Identity> {
     this.#parents.push(parent);
     this.#parentLabels.push(label);
     const size = root?.size ?? 1;
-    this.#growth += size - getOrCreate(this.#firstSizes, view, () => size);
+    this.#growth += size - this.#firstSizes.getOrInsertComputed(view, () => size);
     return id;
   }
 

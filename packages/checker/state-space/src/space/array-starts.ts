@@ -1,6 +1,5 @@
 // An array does not say whether it starts at 0 or at 1, so the model decides: where it has sequences, an array is one.
 import { InputError, type Place, TlaSet, type TlaValue } from '@synod/tla';
-import { getOrCreate } from '../memoize.js';
 import {
   type ArrayPlace,
   arrayStart,
@@ -34,7 +33,10 @@ export class ArrayStarts {
   bind(pattern: Pattern, subject: LoggedSubject, place: Place): Pattern {
     if (!hasArrays(pattern)) return pattern;
     const name = 'name' in subject ? subject.name : `parameter ${subject.parameter + 1} of ${subject.action}`;
-    const sequences = getOrCreate(this.#subjects, name, () => new Sequences(this.#space, subject, name));
+    const sequences = this.#subjects.getOrInsertComputed(
+      name,
+      () => new Sequences(this.#space, subject, name),
+    );
     return bindPart(pattern, name, sequences, place);
   }
 }
@@ -160,15 +162,14 @@ interface Sample {
 const samples = new WeakMap<StateSpace['values'], Sample>();
 
 function sampledSequences(space: StateSpace, subject: LoggedSubject, name: string): ReadonlySet<string> {
-  const { states, sequences } = getOrCreate(
-    samples,
+  const { states, sequences } = samples.getOrInsertComputed(
     memberOf(space, 'values'),
     (): Sample => ({
       states: sampleStates(space),
       sequences: new Map(),
     }),
   );
-  return getOrCreate(sequences, name, () => {
+  return sequences.getOrInsertComputed(name, () => {
     const paths = new Set<string>();
     for (const value of sampleValues(space, subject, states)) addSequences(paths, value, name);
     return paths;

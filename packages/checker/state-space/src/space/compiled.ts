@@ -13,7 +13,7 @@ import {
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
-import { getOrCreate, memoize } from '../memoize.js';
+import { memoize } from '../memoize.js';
 import { hasArrays, retryWithSequences, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
 import { footprintsOf } from './footprints.js';
@@ -108,8 +108,8 @@ function createSpace(
     steps(state, query) {
       // Only the query of an event has `after`.
       if (isRenewed && query.after !== undefined) return matchingSteps(state, query);
-      const byState = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return getOrCreate(byState, state, () => matchingSteps(state, query));
+      const byState = results.getOrInsertComputed(query, () => new Map<number, readonly SpaceStep[]>());
+      return byState.getOrInsertComputed(state, () => matchingSteps(state, query));
     },
     range: isGoalDirected ? createRangeFinder(stepsOf, states) : undefined,
     unfound: isGoalDirected ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
@@ -191,7 +191,7 @@ function directedSteps(stepsOf: StepFinder, state: number, query: StepQuery): re
   const ask = (goal: StepQuery): readonly FoundStep[] =>
     stepsOf(state, goal).filter(({ label }) => matchesQuery(label, query));
   if (!query.parameters.some((pattern) => pattern !== undefined && hasArrays(pattern))) return ask(query);
-  const narrowed = getOrCreate(sequenceQueries, query, () => ({
+  const narrowed = sequenceQueries.getOrInsertComputed(query, () => ({
     ...query,
     parameters: query.parameters.map((pattern) => pattern && withSequences(pattern)),
   }));
@@ -295,7 +295,7 @@ function createStepFinder(
   const heap = isRenewed ? heapOf(engine) : undefined;
   const labelOf = (labelId: number): Label =>
     heap?.labelAt(labelId, engine.actions) ??
-    getOrCreate(labels, labelId, () => remember(inherited, engine.label(labelId)));
+    labels.getOrInsertComputed(labelId, () => remember(inherited, engine.label(labelId)));
   const find = (state: number): readonly SpaceStep[] => {
     const steps: FoundStep[] = [];
     // Most queries have one step.
@@ -352,7 +352,7 @@ function createSelector(
     query: StepQuery,
     overrides?: Partial<SuccessorQuery>,
   ): readonly SpaceStep[] => {
-    const engineQuery = getOrCreate(engineQueries, query, () => toEngineQuery(query));
+    const engineQuery = engineQueries.getOrInsertComputed(query, () => toEngineQuery(query));
     return withSuccessorQuery({ ...engineQuery, ...overrides }, () => find(state));
   };
   const cachedSteps = createActionCache(runQuery);
@@ -389,7 +389,7 @@ function createActionCache(
   };
   return (state, query) => {
     const id = `${state} ${query.action}`;
-    const entry = getOrCreate(cache, id, () => ({ first: query, count: 0 }));
+    const entry = cache.getOrInsertComputed(id, () => ({ first: query, count: 0 }));
     if (entry === 'too-many') return undefined;
     if (!('first' in entry)) return entry;
     const isRepeat = entry.first === query || textOf(entry.first) === textOf(query);

@@ -6,7 +6,7 @@ import {
   forEachSuccessor,
   withSuccessorQuery,
 } from '@synod/compiler/internal';
-import { getOrCreate, once } from '../memoize.js';
+import { once } from '../memoize.js';
 import { matchesQuery } from './query.js';
 import type { ExtendedSpace, SpaceStep, StateSpace } from './state-space.js';
 
@@ -47,7 +47,7 @@ export function withEnclosingActions(
       // Only the query of an event has `after`. A test that requests a label means just the steps with that label.
       if (labels === undefined || (after === undefined && labels.has(action)))
         return space.steps(state, query);
-      const steps = getOrCreate(cache, `${state} ${action}`, () => generate(state, action));
+      const steps = cache.getOrInsertComputed(`${state} ${action}`, () => generate(state, action));
       return steps.filter(({ label }) => matchesQuery(label, query));
     },
   };
@@ -58,6 +58,6 @@ function innerActionsOf(paths: readonly CallPath[]): ReadonlyMap<string, Readonl
   const inner = new Map<string, Set<string>>();
   for (const { calls, event } of paths)
     for (const { action } of calls.slice(0, -1))
-      getOrCreate(inner, action, () => new Set()).add(event.action);
+      inner.getOrInsertComputed(action, () => new Set()).add(event.action);
   return new Map([...inner].filter(([action, labels]) => labels.size > 1 || !labels.has(action)));
 }

@@ -2,7 +2,6 @@
 import type { Lowered } from '@synod/compiler';
 import { type Access, type Footprint, FootprintAnalysis } from '@synod/compiler/internal';
 import { KnownParts, type PartialValue, partsOf } from '@synod/tla/internal';
-import { getOrCreate } from '../memoize.js';
 import { integerKey, type Pattern } from './pattern.js';
 import type { StepQuery } from './state-space.js';
 
@@ -17,7 +16,7 @@ export interface Footprints {
 const analyses = new WeakMap<Lowered, FootprintAnalysis>();
 
 export function footprintsOf(lowered: Lowered, modelValue: (name: string) => unknown): Footprints {
-  const analysis = getOrCreate(analyses, lowered, () => new FootprintAnalysis(lowered));
+  const analysis = analyses.getOrInsertComputed(lowered, () => new FootprintAnalysis(lowered));
   const ofValue = (value: unknown): PartialValue => {
     if (typeof value === 'string')
       return modelValue(value) === undefined ? value : new KnownParts([['', value]]);

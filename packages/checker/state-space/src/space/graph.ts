@@ -1,7 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { getOrCreate } from '../memoize.js';
 import { matchesQuery } from './query.js';
 import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
@@ -32,7 +31,7 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
   );
   const cache = new WeakMap<StepQuery, Uint8Array>();
   const selectLabels = (query: StepQuery): Uint8Array =>
-    getOrCreate(cache, query, () => matchingLabelMask(graph, query));
+    cache.getOrInsertComputed(query, () => matchingLabelMask(graph, query));
   return {
     name: graph.name,
     variables: graph.variables,

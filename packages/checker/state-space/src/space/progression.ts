@@ -1,7 +1,6 @@
 // Monitors a temporal formula along a behaviour by formula progression (Bacchus and Kabanza 2000).
 import type { Behaviour, Temporal } from '@synod/compiler';
 import { InputError } from '@synod/tla';
-import { getOrCreate } from '../memoize.js';
 import { type Obligation, Obligations } from './obligations.js';
 import type { PropertyMonitor } from './state-space.js';
 
@@ -30,7 +29,7 @@ export function monitorOf(
   atoms: Behaviour['atoms'],
   words: (state: number) => Int32Array,
 ): PropertyMonitor | undefined {
-  const { conjuncts, boxes, select, isComplete } = getOrCreate(automata, root, () =>
+  const { conjuncts, boxes, select, isComplete } = automata.getOrInsertComputed(root, () =>
     automatonOf(root, atoms),
   );
   if (select === undefined) return undefined;

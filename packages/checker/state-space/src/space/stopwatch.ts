@@ -1,5 +1,3 @@
-import { getOrCreate } from '../memoize.js';
-
 /** Reading the clock costs as much as a quick formula, so after a quick evaluation the next few are not timed. */
 const quickMilliseconds = 0.05;
 const untimedCalls = 30;
@@ -17,7 +15,7 @@ export class Stopwatch {
     formula: string,
     evaluate: (...operands: Operands) => Result,
   ): typeof evaluate {
-    const account = getOrCreate(this.#accounts, formula, () => ({ total: 0, untimed: 0, toSkip: 0 }));
+    const account = this.#accounts.getOrInsertComputed(formula, () => ({ total: 0, untimed: 0, toSkip: 0 }));
     return (...operands) => {
       const isTimed = account.toSkip-- <= 0;
       if (isTimed) this.#lap();

@@ -2,7 +2,6 @@
 import type { Action, Label, TransitionSystem } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import { product, type TlaValue } from '@synod/tla';
-import { getOrCreate } from '../memoize.js';
 import { matches, type Pattern, traceKey } from './pattern.js';
 import type { SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
@@ -24,7 +23,7 @@ export function transitionsOf<S>(
   const labels = new Map<string, Label>();
   const labelOf = (action: string, parameters: readonly TlaValue[]): Label => {
     const name = labelKey(action, parameters);
-    return getOrCreate(labels, name, () => ({ action, parameters, key: name }));
+    return labels.getOrInsertComputed(name, () => ({ action, parameters, key: name }));
   };
   const { actionsOf, domainsOf, isSampled } = createQueryResolver(system);
   function findSteps(state: number, query: StepQuery): FoundSteps {
@@ -57,8 +56,8 @@ export function transitionsOf<S>(
   // Hidden (unlogged) steps reach the same state along many paths, so each state's transitions are cached.
   const results = new WeakMap<StepQuery, Map<number, FoundSteps>>();
   const cachedSteps = (state: number, query: StepQuery): FoundSteps => {
-    const byState = getOrCreate(results, query, () => new Map<number, FoundSteps>());
-    return getOrCreate(byState, state, () => findSteps(state, query));
+    const byState = results.getOrInsertComputed(query, () => new Map<number, FoundSteps>());
+    return byState.getOrInsertComputed(state, () => findSteps(state, query));
   };
   return {
     steps: (state, query) => cachedSteps(state, query).steps,
@@ -81,7 +80,7 @@ function createQueryResolver(system: Pick<TransitionSystem, 'actions'>) {
   const domainsOf = (query: StepQuery, { formals }: Action): readonly (readonly TlaValue[])[] =>
     query.action === undefined
       ? formals.map(({ domain }) => domain)
-      : getOrCreate(domains, query, () =>
+      : domains.getOrInsertComputed(query, () =>
           formals.map(({ domain }, i) => matching(domain, query.parameters[i])),
         );
   const actionsOf = ({ action }: StepQuery): readonly Action[] =>
@@ -105,9 +104,9 @@ function createDomainFilter(): (
     if (pattern === undefined) return domain;
     if (pattern.type !== 'whole' || typeof pattern.value === 'object' || pattern.untyped !== undefined)
       return domain.filter((value) => matches(pattern, value));
-    const index = getOrCreate(indexes, domain, () => {
+    const index = indexes.getOrInsertComputed(domain, () => {
       const byKey = new Map<string, TlaValue[]>();
-      for (const value of domain) getOrCreate(byKey, traceKey(value), () => []).push(value);
+      for (const value of domain) byKey.getOrInsertComputed(traceKey(value), () => []).push(value);
       return byKey;
     });
     return index.get(pattern.key) ?? [];

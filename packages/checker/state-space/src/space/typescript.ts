@@ -1,7 +1,6 @@
 import { type TransitionSystem } from '@synod/spec';
 import { equal, InputError, key, parseConfig, TlaSet, type TlaValue } from '@synod/tla';
 import { hashOfKey } from '@synod/tla/internal';
-import { getOrCreate } from '../memoize.js';
 import { entriesOf } from './pattern.js';
 import type { ExtendedSpace, SpaceChecks, StateInvariant, StateSpace } from './state-space.js';
 import { transitionsOf } from './typescript-transitions.js';
@@ -69,7 +68,7 @@ class StateTable<S> {
 
   add(state: S): number {
     const values = this.#system.decode(state);
-    const candidates = getOrCreate(this.#numbers, this.#hashOfAll(values), () => []);
+    const candidates = this.#numbers.getOrInsertComputed(this.#hashOfAll(values), () => []);
     const existing = candidates.find((id) =>
       this.values(id).every((value, i) => isSame(value, values[i] as TlaValue)),
     );
@@ -105,7 +104,7 @@ class StateTable<S> {
   #hashOf(value: TlaValue): number {
     if (typeof value !== 'object') return hashOfKey(key(value));
     if (value instanceof TlaSet) return value.hash;
-    return getOrCreate(this.#hashes, value, () => {
+    return this.#hashes.getOrInsertComputed(value, () => {
       const { values } = entriesOf(value);
       this.#bytes += 8 * values.length;
       return this.#hashOfAll(values);

@@ -1,6 +1,6 @@
 // In `\E u \in Admin : Approve(u)`, the range is the guard, and no event tests it. But a range may also be just the type
 // of a parameter, which a program need not check. A step outside it is therefore a doubt, and not a difference.
-import { getOrCreate, type NativeEvent } from '@synod/state-space/internal';
+import { type NativeEvent } from '@synod/state-space/internal';
 import { isObject, type StateInterner } from '@synod/state-space/node/internal';
 import type { Explored } from './explain.js';
 import { type Observed, ProgramError, type ProgramRunner } from './runner.js';
@@ -36,7 +36,8 @@ function changesView(runner: ProgramRunner, current: Observed, event: NativeEven
 function neighboursOf(events: readonly NativeEvent[], interner: StateInterner): readonly NativeEvent[] {
   const valuesByName = new Map<string, Set<unknown>>();
   for (const [name, value] of events.flatMap((event) => Object.entries(event)))
-    if (name !== 'type' && !isObject(value)) getOrCreate(valuesByName, name, () => new Set()).add(value);
+    if (name !== 'type' && !isObject(value))
+      valuesByName.getOrInsertComputed(name, () => new Set()).add(value);
   const seen = new Set(events.map((event) => interner.identify(event).content));
   const neighbours: NativeEvent[] = [];
   let tried = 0;

@@ -1,6 +1,6 @@
 // The actions of which a comparison of views says little or nothing.
 import type { Label } from '@synod/spec';
-import { constraintNames, getOrCreate } from '@synod/state-space/internal';
+import { constraintNames } from '@synod/state-space/internal';
 import { excludedSteps, type Reference } from './reference.js';
 
 /** Leaves out an action without events, which is listed for that, and the unnamed parts of Next. */
@@ -16,7 +16,7 @@ export function uncomparedActions(
   const candidates = new Map<string, Label[]>();
   for (const label of labels)
     if (label.action !== spec.formulas.nextName && !changing.has(label.action))
-      getOrCreate(candidates, label.action, () => []).push(label);
+      candidates.getOrInsertComputed(label.action, () => []).push(label);
 
   const bounds = constraintNames(spec.config);
   const neverEnabled = `no state enables it${bounds.length === 0 ? '' : ` within ${bounds.join(', ')}`}`;

@@ -1,6 +1,5 @@
 // The steps of a specification that a program which refines it never takes.
 import { type Label, shortestPaths } from '@synod/spec';
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Explored } from './explain.js';
 import type { UntakenSteps } from './program.js';
 import type { Reference } from './reference.js';
@@ -18,7 +17,7 @@ export function countUntaken(explored: Explored): readonly UntakenSteps[] {
     for (let step = offsets[from] as number; step < (offsets[from + 1] as number); step++) {
       if (visible.looksAlike(from, targets[step] as number)) continue;
       const { action } = labelOf(step);
-      const tally = getOrCreate(byAction, action, () => ({ action, count: 0, total: 0, example: [] }));
+      const tally = byAction.getOrInsertComputed(action, () => ({ action, count: 0, total: 0, example: [] }));
       tally.total++;
       if (isTaken[step] === 1) continue;
       if (tally.count++ === 0) tally.example = [...paths.to(from), step].map((index) => labelOf(index).key);

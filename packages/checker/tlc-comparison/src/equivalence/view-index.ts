@@ -1,6 +1,6 @@
 // Finds the state of the model that a program's view denotes.
 import { GraphBuilder, type Label } from '@synod/spec';
-import { getOrCreate, stateValues, ValueLayout } from '@synod/state-space/internal';
+import { stateValues, ValueLayout } from '@synod/state-space/internal';
 import type { Part, StateInterner } from '@synod/state-space/node/internal';
 import { key, type TlaValue } from '@synod/tla';
 import { targetsOf } from '../compare-graphs.js';
@@ -106,7 +106,7 @@ export class ViewIndex {
       for (const { label, target } of excludedSteps(this.#reference, state)) {
         const view = Object.fromEntries(graph.variables.map((name) => [name, target[name] as TlaValue]));
         this.layout.add(view);
-        getOrCreate(targets, label, () => new Set<string>()).add(key(view));
+        targets.getOrInsertComputed(label, () => new Set<string>()).add(key(view));
       }
     }
     return targets;
@@ -122,7 +122,7 @@ export class ViewIndex {
   #valueId(view: Part, name: string, variable: number): number {
     const content = this.#interner.contentOfField(view, name);
     if (content === undefined) return -1;
-    return getOrCreate(this.#valueIds[variable] as Map<number, number>, content, () =>
+    return (this.#valueIds[variable] as Map<number, number>).getOrInsertComputed(content, () =>
       this.#states.component(variable, this.layout.at(name).fromNative(Reflect.get(view.value, name))),
     );
   }

@@ -1,7 +1,7 @@
 // The graph of a model as a program without some of its variables can follow it.
 import { GraphBuilder, type StateGraph } from '@synod/spec';
 import { IntList } from '@synod/spec/internal';
-import { didYouMean, getOrCreate } from '@synod/state-space/internal';
+import { didYouMean } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 
@@ -72,14 +72,16 @@ export function visibleGraph(
   const views = new GraphBuilder(model.name, variables);
   const viewIds = Int32Array.from({ length: model.size }, (_, state) => views.state(valuesOf(state)));
   const nodes = new NodeTable(viewIds, limit);
-  const initial = groupBy(model.initial, (state) => viewIds[state]).map((states) => nodes.add(states));
+  const initial = Array.from(Map.groupBy(model.initial, (state) => viewIds[state]).values(), (states) =>
+    nodes.add(states),
+  );
   const [offsets, stepLabels, targets] = [new IntList(), new IntList(), new IntList()];
   const optional = new Set<number>();
   offsets.push(0);
   for (const members of nodes.members) {
     for (const [label, steps] of stepsByLabel(model, members)) {
       const moves = [...steps, ...ignoringMoves(members, steps, viewIds, isRefinement)];
-      for (const alike of groupBy(moves, ({ to }) => viewIds[to])) {
+      for (const alike of Map.groupBy(moves, ({ to }) => viewIds[to]).values()) {
         if (new Set(alike.map(({ from }) => from)).size < members.length) optional.add(targets.length);
         stepLabels.push(label);
         targets.push(nodes.add(alike.map(({ to }) => to)));
@@ -114,7 +116,9 @@ function stepsByLabel(
   const steps = new Map<number, Move[]>();
   for (const from of members)
     for (let step = offsets[from] as number; step < (offsets[from + 1] as number); step++)
-      getOrCreate(steps, stepLabels[step] as number, () => []).push({ from, to: targets[step] as number });
+      steps
+        .getOrInsertComputed(stepLabels[step] as number, () => [])
+        .push({ from, to: targets[step] as number });
   return steps;
 }
 
@@ -129,12 +133,6 @@ function ignoringMoves(
   if (isRefinement && steps.every(({ from, to }) => viewIds[from] !== viewIds[to])) return [];
   const enabled = new Set(steps.map(({ from }) => from));
   return members.filter((from) => isRefinement || !enabled.has(from)).map((from) => ({ from, to: from }));
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): readonly (readonly T[])[] {
-  const groups = new Map<unknown, T[]>();
-  for (const item of items) getOrCreate(groups, keyOf(item), () => []).push(item);
-  return [...groups.values()];
 }
 
 /** Numbers sets of states that have one view. */
@@ -155,9 +153,9 @@ class NodeTable {
 
   add(states: readonly number[]): number {
     const members = [...new Set(states)].toSorted((left, right) => left - right);
-    return getOrCreate(this.#ids, members.join(), () => {
+    return this.#ids.getOrInsertComputed(members.join(), () => {
       const node = this.members.push(members) - 1;
-      this.views.push(getOrCreate(this.#firstNodes, this.#viewIds[members[0] as number], () => node));
+      this.views.push(this.#firstNodes.getOrInsertComputed(this.#viewIds[members[0] as number], () => node));
       this.#totalMembers += members.length;
       if (node < this.#limit && this.#totalMembers <= this.#limit * maxAverageMembers) return node;
       const message = `the values that the hidden variables may have form too many combinations for a limit of ${this.#limit} states. Hide fewer variables, use smaller constants, or raise "maxStates".`;

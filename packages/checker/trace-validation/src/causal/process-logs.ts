@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import { assertClockIsLogged } from '../order.js';
@@ -47,11 +46,11 @@ export class ProcessLogs {
     const grown = new Set<ProcessLog>();
     for (const event of events) {
       const { process = '', seq = 0, clock = [], place } = event;
-      const log = getOrCreate(this.#logs, process, create);
+      const log = this.#logs.getOrInsertComputed(process, create);
       log.waiting.set(seq, event);
       log.arrivals[seq] = this.length++;
       grown.add(log);
-      const fileRank = getOrCreate(this.#fileRanks, place.file, () => this.#fileRanks.size);
+      const fileRank = this.#fileRanks.getOrInsertComputed(place.file, () => this.#fileRanks.size);
       this.#places.push(fileRank * 2 ** 32 + (place.line ?? 0));
       if (event.midRun) this.gap ??= place;
       for (const [name, count] of clock)

@@ -1,4 +1,4 @@
-import { differences, getOrCreate, type Pattern } from '@synod/state-space/core/internal';
+import { differences, type Pattern } from '@synod/state-space/core/internal';
 import type { ExplainGuards, StatePart, StateSpace } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { payloadJson } from '../events.js';
@@ -241,7 +241,7 @@ export function createEventReporter(
   const cache = new Map<TraceEvent, EventReport>();
   return (process, index) => {
     const event = order.event(process, index) as TraceEvent;
-    return getOrCreate(cache, event, () =>
+    return cache.getOrInsertComputed(event, () =>
       eventReport(event, earlier + traceIndexOf(event, process, index), space),
     );
   };

@@ -1,5 +1,5 @@
 import type { Constants } from '@synod/spec';
-import { getOrCreate, matches, memoize, traceKey } from '@synod/state-space/core/internal';
+import { matches, memoize, traceKey } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { nextEvents } from '../order.js';
@@ -131,7 +131,7 @@ function createDomainLookup(
 ): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
   const cache = new Map<string, ReadonlyMap<string, TlaValue>>();
   return (action, parameter) =>
-    getOrCreate(cache, `${action} ${parameter}`, () => {
+    cache.getOrInsertComputed(`${action} ${parameter}`, () => {
       return new Map(rangeOf(space, action, parameter).map((value) => [traceKey(value), value]));
     });
 }

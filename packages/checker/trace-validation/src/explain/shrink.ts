@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { ExplainGuards } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceLines } from '../events.js';
@@ -238,7 +237,7 @@ function eventsOf(subsequence: Subsequence): readonly number[] {
 function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => readonly number[] {
   const byKind = new Map<number, number[]>();
   for (let i = 0; i < end; i++) {
-    getOrCreate(byKind, kinds[i] as number, () => []).push(i);
+    byKind.getOrInsertComputed(kinds[i] as number, () => []).push(i);
   }
   return (from) => {
     const next: number[] = [];

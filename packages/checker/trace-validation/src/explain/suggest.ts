@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { eventCount } from '../events.js';
 import { nextEvents } from '../order.js';
@@ -71,7 +70,7 @@ function missingStepSuggestions(validation: Validation, options: SearchOptions):
       for (const { label, to } of space.steps(state, sampledStepsQuery)) {
         if (trace.header.hidden.includes(label.action)) continue;
         if (!next.some((kind) => matcher.after(kind, to).length > 0)) continue;
-        getOrCreate(targets, label.key, () => new Set()).add(to);
+        targets.getOrInsertComputed(label.key, () => new Set()).add(to);
       }
     }
     for (const [step, reached] of targets) {

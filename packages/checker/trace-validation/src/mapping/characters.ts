@@ -39,8 +39,7 @@ export function bytesOf(json: Json | undefined): Uint8Array | undefined {
 /** Decodes either alphabet of base64 to text. Returns undefined if it is invalid. */
 export function fromBase64(text: string): string | undefined {
   try {
-    const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-    return decodeBytes(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
+    return decodeBytes(Uint8Array.fromBase64(text.replaceAll('-', '+').replaceAll('_', '/')));
   } catch {
     return undefined;
   }

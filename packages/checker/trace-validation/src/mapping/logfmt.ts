@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { parseExactly } from '../read/exact-numbers.js';
 import { allEqual } from '../read/repeated-keys.js';
@@ -29,7 +28,7 @@ export function parseLogfmt(
     if (isStuck) return values.size > 0 || text[offset] === '=' ? 'unterminated' : undefined;
     if (key === '') continue;
     if (equals === undefined) bareKeys.push(unquote(key));
-    else getOrCreate(values, unquote(key), () => []).push(typedValue(value));
+    else values.getOrInsertComputed(unquote(key), () => []).push(typedValue(value));
   }
   const [first] = values.keys();
   if (first === undefined) return undefined;
@@ -37,7 +36,7 @@ export function parseLogfmt(
   if ([first, 'msg'].some((key) => !allEqual(values.get(key) ?? []))) return 'conflict';
   const withoutValue = bareKeys.filter((key) => !values.has(key));
   for (const key of bareKeys) {
-    const known = getOrCreate(values, key, () => [true]);
+    const known = values.getOrInsertComputed(key, () => [true]);
     // Next to any other value, it is a word of prose, as in `new client client=a`.
     if (known[0] === false) known.push(true);
   }

@@ -1,6 +1,5 @@
 // A vector clock advances on every send and receive, although a mapping usually ignores those lines. A clock entry
 // therefore refers to a missing event only if no line of that process, ignored or not, reaches it.
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Json, Place } from '@synod/tla';
 import { Absent } from './convert.js';
 import type { Rule } from './rule.js';
@@ -23,7 +22,7 @@ export class ClockTally {
     if (!Object.hasOwn(clock, process)) return;
     for (const [name, count] of Object.entries(clock) as [string, unknown][]) {
       if (typeof count !== 'number' || !Number.isSafeInteger(count)) continue;
-      const entry = getOrCreate(this.entries, name, () => ({ logged: 0, seen: 0, place }));
+      const entry = this.entries.getOrInsertComputed(name, () => ({ logged: 0, seen: 0, place }));
       if (name === process) entry.logged = Math.max(entry.logged, count);
       if (count > entry.seen) Object.assign(entry, { seen: count, place });
     }

@@ -1,5 +1,5 @@
 // OpenTelemetry's JSON encoding of spans and log records, as its file exporter writes it.
-import { getOrCreate, isArray } from '@synod/state-space/core/internal';
+import { isArray } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { parseExactly } from '../read/exact-numbers.js';
 import { fromBase64 } from './characters.js';
@@ -41,7 +41,7 @@ export function scopeOf(record: Json): string | undefined {
   if (!isFields(parent)) return undefined;
   if (otlpBatches.every(([, , records]) => parent[records] === undefined)) return scopeOf(parent);
   const resource = (parent['#parent'] as Fields | undefined)?.['resource'];
-  return getOrCreate(scopeNames, parent, () => JSON.stringify([resource, parent['scope']]));
+  return scopeNames.getOrInsertComputed(parent, () => JSON.stringify([resource, parent['scope']]));
 }
 
 function notOtlp(reason: string): Json {
@@ -77,7 +77,7 @@ function keyValues(list: Json | undefined): Reading {
   for (const pair of list !== undefined && isArray(list) ? list : []) {
     const { key = '', value = null } = isFields(pair) ? pair : {};
     if (typeof key !== 'string') return new Unreadable('the key of an attribute is not a string');
-    getOrCreate(values, key, () => []).push(anyValue(value));
+    values.getOrInsertComputed(key, () => []).push(anyValue(value));
   }
   return Object.fromEntries(
     Array.from(values, ([key, all]) => [key, stored(oneOf(all, repeatedReason(key)))]),

@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Partition } from '@synod/state-space/internal';
 import { describeValue } from '../read/field-errors.js';
 import { lostCharacter } from './characters.js';
@@ -98,11 +97,9 @@ const countsByInstance = new WeakMap<Counts, Map<string, Counts>>();
 /** The counts from which `"seq": "count"` numbers the events of one instance. */
 export function instanceCounts(counts: Counts, key: string | undefined): Counts {
   if (key === undefined) return counts;
-  return getOrCreate(
-    getOrCreate(countsByInstance, counts, () => new Map()),
-    key,
-    () => new Map(),
-  );
+  return countsByInstance
+    .getOrInsertComputed(counts, () => new Map())
+    .getOrInsertComputed(key, () => new Map());
 }
 
 /** Frees the counts of a finished instance. */

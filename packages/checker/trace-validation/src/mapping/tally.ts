@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { describeValue, printable } from '../read/field-errors.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
@@ -167,7 +166,7 @@ export class LogTally {
   }
 
   #skip({ line }: Place, reason: string, warning: () => string): LineGroup {
-    const { lines } = getOrCreate(this.#groups, reason, () => {
+    const { lines } = this.#groups.getOrInsertComputed(reason, () => {
       const group: LineGroup = { file: this.file, reason, count: 0, lines: [] };
       this.totals.skippedLines.push(group);
       return { lines: group, warning };

@@ -1,4 +1,4 @@
-import { getOrCreate, limitError, renewalOf } from '@synod/state-space/core/internal';
+import { limitError, renewalOf } from '@synod/state-space/core/internal';
 import type { Model } from '@synod/state-space/internal';
 import { thousands } from '@synod/tla/internal';
 import { type TraceValidator, validateAgainstSpace } from '../run/report-run.js';
@@ -50,7 +50,11 @@ export class FinishedInstances {
       throw limitError(message, place);
     }
     if (!conforms || frontier < 0) return this.#endings.set(key, conforms ? unknown : failed);
-    const ending = getOrCreate(this.#byFrontier, frontier, () => ({ id: this.size, frontier, lastUse: 0 }));
+    const ending = this.#byFrontier.getOrInsertComputed(frontier, () => ({
+      id: this.size,
+      frontier,
+      lastUse: 0,
+    }));
     ending.lastUse = this.size;
     this.#byId.set(ending.id, ending);
     this.#endings.set(key, ending.id);

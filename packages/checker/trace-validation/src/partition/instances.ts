@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
@@ -21,7 +20,7 @@ export function splitInstances(trace: Trace): readonly InstanceTrace[] {
   if (trace.header.partition === undefined)
     throw new InputError('partitioned', 'splitInstances expects a log whose mapping has "partitionBy".');
   const byKey = new Map<string, TraceEvent[]>();
-  for (const event of trace.events) getOrCreate(byKey, keyOf(event), () => []).push(event);
+  for (const event of trace.events) byKey.getOrInsertComputed(keyOf(event), () => []).push(event);
   return Array.from(byKey, ([key, events]) => {
     checkSequence(trace.header, events);
     return instanceTrace(trace, key, events);

@@ -1,5 +1,4 @@
 import {
-  getOrCreate,
   isStressTest,
   once,
   type Renewal,
@@ -192,7 +191,7 @@ export class SharedSearch {
     ): ((frontier: number) => number) => {
       const ids = new Map<number, number>();
       return (id) =>
-        id < 0 || to === undefined ? id : getOrCreate(ids, id, () => to.intern(copy(from, id)));
+        id < 0 || to === undefined ? id : ids.getOrInsertComputed(id, () => to.intern(copy(from, id)));
     };
     const binder = new Binder(this.#original, this.#header);
     this.#tables = this.#createTables(

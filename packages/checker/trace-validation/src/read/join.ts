@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { readOrKeep } from '../pattern/any-json.js';
@@ -119,7 +118,7 @@ function assertSeparateInstances(traces: readonly Trace[]): void {
   const owners = new Map<string | undefined, Trace>();
   for (const trace of traces) {
     for (const { key: instance, place } of trace.events) {
-      const owner = getOrCreate(owners, instance, () => trace);
+      const owner = owners.getOrInsertComputed(instance, () => trace);
       if (owner === trace) continue;
       const message = `instance ${printable(instance ?? '')} also has events in ${sourceLocation(owner).file}, and with "total" the lines of two files cannot be ordered. Set "orderBy" in the mapping, or "order" to "clock" or "interval". For the parts of a rotated log, set "rotation"`;
       throw disagreement(['order'], message, place);

@@ -1,5 +1,4 @@
 import { IntList } from '@synod/spec/internal';
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { ParameterOptions } from '../pattern/read.js';
@@ -158,7 +157,9 @@ class EventColumns implements EventLog {
   }
 
   event(index: number): TraceEvent {
-    return this.#all?.[index] ?? getOrCreate(this.#materialized, index, () => this.#materialize(index));
+    return (
+      this.#all?.[index] ?? this.#materialized.getOrInsertComputed(index, () => this.#materialize(index))
+    );
   }
 
   stamped(): Iterable<TraceEvent> {

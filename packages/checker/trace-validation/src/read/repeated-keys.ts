@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 
 // RFC 8259 leaves the meaning of a repeated name open, and JSON.parse silently keeps the last value.
@@ -77,7 +76,7 @@ export function parseWithRepeats(text: string, resolve: ResolveRepeat): Json {
     if ('elements' in parent) parent.elements.push(value);
     else if (parent.name === undefined) parent.name = value as string;
     else {
-      getOrCreate(parent.fields, parent.name, () => []).push(value);
+      parent.fields.getOrInsertComputed(parent.name, () => []).push(value);
       parent.name = undefined;
     }
   }

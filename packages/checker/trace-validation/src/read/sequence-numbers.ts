@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import { hasClocks } from '../stamps.js';
@@ -35,7 +34,7 @@ function totalOrderChecker(): SequenceChecker {
   return {
     add(event) {
       const { process, seq, place } = event;
-      const sequence = getOrCreate(sequences, process ?? '', () => ({
+      const sequence = sequences.getOrInsertComputed(process ?? '', () => ({
         last: -1,
         withoutSeq: 0,
         place: undefined,
@@ -74,7 +73,7 @@ function partialOrderChecker(order: TraceOrder, find: FindEvent): SequenceChecke
   return {
     add(event) {
       const { process = '', seq = 0, clock, place } = event;
-      const sequence = getOrCreate(sequences, process, () => ({
+      const sequence = sequences.getOrInsertComputed(process, () => ({
         next: 0,
         last: undefined,
         outOfOrder: new Map(),

@@ -1,6 +1,5 @@
 import {
   type ExtendedSpace,
-  getOrCreate,
   Obligations,
   renewalOf,
   type SavedState,
@@ -29,7 +28,7 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
   const idsByHash = new Map<string, number[]>();
   const idOf = (original: number, memory: Memory): number => {
     const hash = `${original} ${memory.map((entry) => (entry instanceof Error ? 0 : entry.hash)).join()}`;
-    const ids = getOrCreate(idsByHash, hash, (): number[] => []);
+    const ids = idsByHash.getOrInsertComputed(hash, (): number[] => []);
     const known = ids.find((id) => at(id).memory.every((entry, index) => isSame(entry, memory[index])));
     if (known === undefined) ids.push(states.push({ original, memory }) - 1);
     return known ?? states.length - 1;

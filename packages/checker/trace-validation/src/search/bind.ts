@@ -1,10 +1,4 @@
-import {
-  ArrayStarts,
-  didYouMean,
-  getOrCreate,
-  matches,
-  type Pattern,
-} from '@synod/state-space/core/internal';
+import { ArrayStarts, didYouMean, matches, type Pattern } from '@synod/state-space/core/internal';
 import type {
   ActionSignature,
   CoarseLabels,
@@ -178,7 +172,10 @@ export class Binder {
     return (id, event) => {
       const kind = this.kinds[id] as EventKind;
       if (!isRepeat(kind, event)) return id;
-      return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
+      return this.#ids.getOrInsertComputed(
+        `repeat ${id}`,
+        () => this.kinds.push({ ...kind, repeats: true }) - 1,
+      );
     };
   }
 

@@ -1,6 +1,5 @@
 import {
   DeadlineError,
-  getOrCreate,
   matches,
   type VariableMatcher,
   variableMatcherOf,
@@ -82,7 +81,7 @@ export class Matcher {
    */
   closure(state: number): readonly number[] {
     if (!this.hides) return [state];
-    return getOrCreate(this.#closures, state, () => this.closures([state]));
+    return this.#closures.getOrInsertComputed(state, () => this.closures([state]));
   }
 
   /**
@@ -124,7 +123,7 @@ export class Matcher {
    */
   after(kind: number, state: number): readonly number[] {
     if (++this.#calls % cachedDeadlineCheckInterval === 0) this.#checkTime();
-    const cache = getOrCreate(this.#successorCache, kind, () => new Map<number, readonly number[]>());
+    const cache = this.#successorCache.getOrInsertComputed(kind, () => new Map<number, readonly number[]>());
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();

@@ -1,5 +1,5 @@
 import { InPlaceState } from '@synod/compiler/internal';
-import { getOrCreate, memoize, once, renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import { memoize, once, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { partialOrderOf } from '../order.js';
@@ -208,7 +208,7 @@ export class BlockMatcher {
     if (next === undefined) return void (this.#obstacle = inPlace.reason);
     if (this.#sampled.size < maxSampledStates)
       this.#hasRecurred ||=
-        getOrCreate(this.#sampled, (next.state as InPlaceState).key, () => from.position) <
+        this.#sampled.getOrInsertComputed((next.state as InPlaceState).key, () => from.position) <
         from.position - minCycle;
     this.cost = 0;
     this.rejected = undefined;

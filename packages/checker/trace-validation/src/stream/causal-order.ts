@@ -1,6 +1,5 @@
 // Puts partially ordered events into one legal order as they arrive. That order is only a guess, since a later line may
 // precede earlier ones, so `extendPast` checks it independently.
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import { hasClocks, ownTime } from '../stamps.js';
 import { compareTimes } from '../times.js';
@@ -39,7 +38,7 @@ export class CausalBuffer {
   /** @param released receives the events that are ready */
   add(event: TraceEvent, released: TraceEvent[]): void {
     const { process = '', seq = -1 } = event;
-    const lane = getOrCreate(this.#lanes, process, () => ({ next: 0, time: 0, waiting: new Map() }));
+    const lane = this.#lanes.getOrInsertComputed(process, () => ({ next: 0, time: 0, waiting: new Map() }));
     if (this.size === 0 && seq === lane.next && this.#isReady(event, undefined)) {
       released.push(pass(lane, event));
       return;

@@ -1,4 +1,4 @@
-import { getOrCreate, type Renewal, renewalOf } from '@synod/state-space/core/internal';
+import { type Renewal, renewalOf } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { exactKind } from '../pattern/empty-objects.js';
 import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
@@ -88,11 +88,11 @@ export class Epoch {
   }
 
   frontiersOf(matcher: Matcher): Frontiers {
-    return getOrCreate(this.#frontiers, matcher, () => new Frontiers(matcher, [], this.#options));
+    return this.#frontiers.getOrInsertComputed(matcher, () => new Frontiers(matcher, [], this.#options));
   }
 
   restrictedMatcher({ key, excludes }: Restriction): Matcher {
-    return getOrCreate(this.#restricted, key, () =>
+    return this.#restricted.getOrInsertComputed(key, () =>
       this.matcher.restricted(this.evaluator.restrict(this.space, excludes)),
     );
   }
@@ -101,7 +101,7 @@ export class Epoch {
   exactMatcher(): Matcher {
     for (const kind of this.binder.kinds.slice(this.#exactKinds.length))
       this.#exactKinds.push(exactKind(kind));
-    return getOrCreate(this.#restricted, exactMatching, () =>
+    return this.#restricted.getOrInsertComputed(exactMatching, () =>
       this.matcher.restricted(this.space, this.#exactKinds),
     );
   }

@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
 import { precedes } from '../stamps.js';
 import type { TraceEvent } from '../trace.js';
@@ -23,7 +22,7 @@ export function greedyOrder(
 ): { readonly events: readonly TraceEvent[]; readonly backlogs: ReadonlyMap<string, number> } {
   const byProcess = new Map<string, number[]>();
   for (let position = queue.length - 1; position >= 0; position--)
-    getOrCreate(byProcess, queue[position]?.process ?? '', () => []).push(position);
+    byProcess.getOrInsertComputed(queue[position]?.process ?? '', () => []).push(position);
   // The next event of a lane is its last.
   const lanes = Array.from(byProcess, ([process, positions]) => ({
     process,

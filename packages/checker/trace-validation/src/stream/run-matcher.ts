@@ -76,7 +76,7 @@ export class RunMatcher {
   protected firstGap: Place | undefined;
   /** Why the run is no longer validated as it is read. */
   #setback: string | undefined;
-  readonly #warnOnce = memoize((message: string) => this.request.onWarning?.(message) ?? true);
+  readonly #warnOnce = memoize((message: string) => this.request.onWarning?.(message));
   readonly #activity = new Activity();
   /** For each restriction that no behaviour obeys any more, the last events at that time, to explain it later. */
   protected readonly violatingWindows: Map<string, Stretch> = new Map();

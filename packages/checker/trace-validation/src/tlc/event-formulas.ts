@@ -1,5 +1,4 @@
 import type { StepFormulas } from '@synod/compiler';
-import { getOrCreate } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, StateSpace, StepQuery } from '@synod/state-space/internal';
 import type { TlaValue } from '@synod/tla';
 import { type EventOrder, orderWarnings } from '../order.js';
@@ -169,7 +168,7 @@ export function buildEventTables(
     const logs = binder.kindsByProcess(trace, order.logs).map((ids, process) => {
       return tupleText(
         ids.map((id, index) => {
-          const kind = getOrCreate(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
+          const kind = kinds.getOrInsertComputed(id, () => formulas.kind(binder.kinds[id] as EventKind));
           const predecessors = order.needs(process, index);
           const isIndependent = predecessors.every((count, other) => other === process || count === 0);
           return events.intern(

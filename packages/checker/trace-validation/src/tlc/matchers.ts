@@ -2,7 +2,6 @@ import {
   countAmbiguous,
   countArrays,
   entriesOf,
-  getOrCreate,
   integerKey,
   isArray,
   isEmptyObject,
@@ -149,7 +148,7 @@ type ExactTest = (value: TlaValue) => Test;
 
 function exactTest(emitter: TestEmitter): ExactTest {
   const cache = new Map<string, Test>();
-  const exact: ExactTest = (value) => getOrCreate(cache, key(value), () => create(value));
+  const exact: ExactTest = (value) => cache.getOrInsertComputed(key(value), () => create(value));
   const create = (value: TlaValue): Test => {
     const texts = scalarTexts(value, emitter);
     if (texts !== undefined) return emitter.hasText(texts);

@@ -1,6 +1,5 @@
 // ObservedLog.tla for long traces: only undecided slots are held in memory.
 
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { digestOf, type EntryTable } from '../entry-table.js';
 import { uncommitted } from '../machine/rules.js';
@@ -130,7 +129,7 @@ class SlotMonitor implements LogMonitor {
   }
 
   #disk(server: string): Disk {
-    return getOrCreate(this.#disks, server, () => ({
+    return this.#disks.getOrInsertComputed(server, () => ({
       snapshot: this.#firstIndex - 1,
       written: new IntervalSet(),
       undecided: new Map(),
@@ -191,8 +190,8 @@ class SlotMonitor implements LogMonitor {
         old !== undefined && digest !== undefined && old !== digest,
       );
       if (old !== undefined && old !== digest && !this.#decided.has(slot)) {
-        const removed = getOrCreate(this.#removed, slot, () => new Map<number, Set<string>>());
-        getOrCreate(removed, old, () => new Set<string>()).add(step.server);
+        const removed = this.#removed.getOrInsertComputed(slot, () => new Map<number, Set<string>>());
+        removed.getOrInsertComputed(old, () => new Set<string>()).add(step.server);
       }
       if (digest === undefined) written.delete(slot);
       else written.add(slot, slot);

@@ -1,6 +1,5 @@
 // ObservedStateMachine.tla for long traces: what it keeps per entry or request is in the entry table.
 
-import { getOrCreate } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import { digestOf, type EntryTable, rows } from '../entry-table.js';
 import type { MonitorContext, Violation } from '../monitor.js';
@@ -151,7 +150,7 @@ export class StateMachines {
 
   #replica({ server }: Step): Replica {
     const index = this.#origin;
-    return getOrCreate(this.#replicas, server, () => ({
+    return this.#replicas.getOrInsertComputed(server, () => ({
       commit: { index },
       last: { index },
       reached: index,

@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import type { MonitorContext } from '../monitor.js';
 import type { Step } from '../steps.js';
 
@@ -25,7 +24,7 @@ export class Visibility {
   }
 
   add(step: Step, index: number): void {
-    const list = getOrCreate(this.#sightings, step.server, () => []);
+    const list = this.#sightings.getOrInsertComputed(step.server, () => []);
     if (index <= (list.at(-1)?.index ?? this.#context.constants.firstIndex - 1)) return;
     if (list.push({ index, step }) > 2 * window) list.splice(0, window);
   }

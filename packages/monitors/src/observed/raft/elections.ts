@@ -1,6 +1,5 @@
 // The election rules of ObservedRaft.tla.
 
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { deferral, serverList, type Violation } from '../monitor.js';
 import { before, createBranch, isPrefix, isUpToDate, lastTerm } from './logs.js';
@@ -68,7 +67,7 @@ export function saveVote(state: RaftState, server: Server, next: HardState): Vio
 }
 
 function candidatesOf({ candidates }: RaftState, term: number): Map<string, Candidate> {
-  return getOrCreate(candidates, term, () => new Map<string, Candidate>());
+  return candidates.getOrInsertComputed(term, () => new Map<string, Candidate>());
 }
 
 function campaignOf({ log, configs }: Server, term: number, place: Place): Campaign {

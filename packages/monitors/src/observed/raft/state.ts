@@ -1,6 +1,5 @@
 // The variables of ObservedRaft.tla, with the line that last changed each.
 
-import { getOrCreate } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { EntryTable } from '../entry-table.js';
 import { type Explanation, type MonitorContext, serverList } from '../monitor.js';
@@ -119,7 +118,7 @@ export class RaftState {
   }
 
   server(name: string): Server {
-    return getOrCreate(this.#servers, name, () => ({
+    return this.#servers.getOrInsertComputed(name, () => ({
       name,
       currentTerm: 0,
       votedFor: null,
@@ -138,7 +137,7 @@ export class RaftState {
 
   /** Notes an entry that is not checked, if it comes before FirstIndex. */
   skip(index: number, term: number, place: Place): void {
-    if (index < this.firstIndex) getOrCreate(this.skipped, term, () => ({ index, place }));
+    if (index < this.firstIndex) this.skipped.getOrInsertComputed(term, () => ({ index, place }));
   }
 
   index(slot: number): number {

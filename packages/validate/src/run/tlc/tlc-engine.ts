@@ -1,4 +1,3 @@
-import { getOrCreate } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
@@ -99,7 +98,7 @@ function schedule(jobs: readonly Job[]): readonly (readonly Job[])[] {
   for (const job of jobs) {
     const { dir, module, cfg, actionConstraint, constants = [] } = job.model;
     const name = JSON.stringify([needsSearch(job), dir, module, cfg, actionConstraint, ...constants]);
-    getOrCreate(groups, name, () => []).push(job);
+    groups.getOrInsertComputed(name, () => []).push(job);
   }
   const byCost = (a: Job, b: Job): number =>
     Number(needsSearch(a)) - Number(needsSearch(b)) || sizeOf(a) - sizeOf(b);

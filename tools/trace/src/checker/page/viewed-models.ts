@@ -2,7 +2,6 @@ import { statSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
 import { loadModel } from '@synod/compiler/node/internal';
 import type { TraceReport } from '@synod/conformance';
-import { getOrCreate } from '@synod/conformance/internal';
 import { type CheckRun, strictVerdict } from '@synod/explorer/internal';
 import type { PageContent } from '@synod/page';
 import type { ModelSource } from '@synod/page/internal';
@@ -48,7 +47,7 @@ export async function traceModels(
   };
   return Promise.all(
     reports.map(async ({ against, cfg = '' }) =>
-      getOrCreate(loaded, `${against}\n${cfg}`, () => load(against.replace(/, compiled$/, ''), cfg)),
+      loaded.getOrInsertComputed(`${against}\n${cfg}`, () => load(against.replace(/, compiled$/, ''), cfg)),
     ),
   );
 }

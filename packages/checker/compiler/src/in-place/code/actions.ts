@@ -1,7 +1,6 @@
 // Translates the plan of an action. It tries at least the steps that the ordinary engine would try for the same event.
 import type { Json } from '@synod/tla';
 import { operations } from '../../builtins/table.js';
-import { getOrCompute } from '../../cache.js';
 import type { Formula } from '../../ir/formula.js';
 import type { Plan } from '../../ir/plan.js';
 import { type Known, knownEntry } from '../../plan/query/operators.js';
@@ -162,8 +161,7 @@ function continuation(
   const added = (next: Scope['next']): Term[] =>
     next.flatMap((value, i) => (value === outer.next[i] ? [] : (value ?? [])));
   return (scope, args) => {
-    const code = getOrCompute(
-      byAssigned,
+    const code = byAssigned.getOrInsertComputed(
       scope.next.map((value, i) => value === outer.next[i]).join(),
       () => {
         const next = scope.next.map((value, i) => (value === outer.next[i] ? value : newName('state')));

@@ -1,5 +1,4 @@
 // Translates formulas to terms. A term evaluates at least what the ordinary engine would, so it meets the same errors.
-import { getOrCompute } from '../../cache.js';
 import { type Definition, type Formula, type FormulaBound, splitBounds } from '../../ir/formula.js';
 import { libraryOperatorOf } from '../../ir/library-operators.js';
 import { expandUnchanged } from '../../ir/substitute.js';
@@ -287,10 +286,9 @@ export class Translator {
     const known = scope.names.get(definition);
     if (known !== undefined) return known(scope, args);
     if (parameters.length === 0)
-      return getOrCompute(this.#definitions, definition, () => this.#meaning(body, { names: new Map() }))(
-        scope,
-        [],
-      );
+      return this.#definitions.getOrInsertComputed(definition, () =>
+        this.#meaning(body, { names: new Map() }),
+      )(scope, []);
     const operator = libraryOperatorOf(definition);
     const shortcut = operator && libraryTerms[operator];
     if (shortcut !== undefined) return shortcut(...parts.map((part) => this.term(part, scope)));

@@ -1,5 +1,5 @@
 // Generates JavaScript for terms. No text of a specification becomes code: values and functions are passed in.
-import { getOrCompute, lazily } from '../../cache.js';
+import { lazily } from '../../cache.js';
 import { remembering } from '../loops/remember.js';
 import {
   type LoopCode,
@@ -35,7 +35,7 @@ interface Frame {
 const nameOf = ({ id }: Term): string => `v${id}`;
 const list = (names: Iterable<Term>): string => Array.from(names, nameOf).join();
 const refer = ({ references }: Frame, value: unknown): string =>
-  getOrCompute(references, value, () => `r${references.size}`);
+  references.getOrInsertComputed(value, () => `r${references.size}`);
 const declarations = ({ variables }: Frame): string =>
   variables.size === 0 ? '' : `let ${[...variables].join()};`;
 
@@ -122,7 +122,7 @@ function code(part: Term, frame: Frame): string {
   if (!isCached(part, frame)) return plainCode(part, frame);
   return `${refer(
     frame,
-    getOrCompute(caches, part, () => cacheOf(part)),
+    caches.getOrInsertComputed(part, () => cacheOf(part)),
   )}(${list(part.free)})`;
 }
 
@@ -155,7 +155,7 @@ function plainCode(part: Term, frame: Frame): string {
 function siteCode(part: Term, [first, second]: readonly string[], frame: Frame): string {
   const [set, other] = [`s${part.id}`, `t${part.id}`];
   const isLoop = outputs.has(part.op);
-  const site = getOrCompute(sites, part, () =>
+  const site = sites.getOrInsertComputed(part, () =>
     isLoop
       ? loopSite(
           part.op as Scan,

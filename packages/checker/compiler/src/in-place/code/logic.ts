@@ -1,5 +1,4 @@
 // Terms for connectives and quantifiers, and the checks of their operands.
-import { getOrCompute } from '../../cache.js';
 import { each, exists } from '../loops/scans.js';
 import { recurse } from '../values/budget.js';
 import { certain, equal, isIn } from '../values/compare.js';
@@ -68,7 +67,7 @@ const laziness = new WeakMap<Term, boolean>();
 function mayBeLazy(value: Term): boolean {
   const { op, args, datum } = value;
   if (lazySets.has(op) || datum instanceof Lazy || (op === 'name' && datum === 'parameter')) return true;
-  return passesLazy.has(op) && getOrCompute(laziness, value, () => args.some(mayBeLazy));
+  return passesLazy.has(op) && laziness.getOrInsertComputed(value, () => args.some(mayBeLazy));
 }
 
 export const asValue = (value: Term): Term => (mayBeLazy(value) ? call(concrete, value) : value);

@@ -1,5 +1,4 @@
 // Expressions over the run-time functions, without definitions or primes. Equal terms are identical.
-import { getOrCompute } from '../../cache.js';
 import { giveUp } from '../values/budget.js';
 import { type Universe, universe } from '../values/values.js';
 
@@ -37,8 +36,7 @@ const tables = new WeakMap<Universe, Terms>();
 const maxTerms = 300_000;
 
 function terms(): Terms {
-  const table = getOrCompute(
-    tables,
+  const table = tables.getOrInsertComputed(
     universe,
     (): Terms => ({ byKey: new Map(), literals: new Map(), count: 0, sourceLength: 0 }),
   );
@@ -69,11 +67,11 @@ function create(
 
 export const newName = (role: Role = 'local'): Term => create('name', role);
 export const literal = (value: unknown): Term =>
-  getOrCompute(terms().literals, value, () => create('literal', value));
+  terms().literals.getOrInsertComputed(value, () => create('literal', value));
 
 export function term(op: Term['op'], args: readonly Term[], binds: readonly Term[] = []): Term {
   const key = [literal(op), ...args, ...binds].map(({ id }) => id).join();
-  return getOrCompute(terms().byKey, key, () => create(op, undefined, args, binds));
+  return terms().byKey.getOrInsertComputed(key, () => create(op, undefined, args, binds));
 }
 
 export const call = (op: Term['op'], ...args: readonly Term[]): Term => term(op, args);
@@ -102,7 +100,7 @@ export function bind(value: Term, body: (name: Term) => Term, role?: Role): Term
 export function rewriter(replace: (part: Term) => Term | undefined): (root: Term) => Term {
   const done = new Map<Term, Term>();
   const rewrite = (part: Term): Term =>
-    getOrCompute(done, part, () => {
+    done.getOrInsertComputed(part, () => {
       const result =
         replace(part) ?? (part.args.length === 0 ? part : term(part.op, part.args.map(rewrite), part.binds));
       return part.isShared ? share(result) : result;

@@ -1,6 +1,5 @@
 // Rewrites the body of a loop for a view. Its loop-invariant parts become inputs, and it can reach them only through
 // watches, so no read goes unrecorded: one that has no rule here counts as a read of the whole value.
-import { getOrCompute } from '../../cache.js';
 import { type Condition, isInequality, lookUp } from '../loops/indexes.js';
 import { outputs } from '../loops/sites.js';
 import {
@@ -54,7 +53,8 @@ export function track(
     isInput(part) || ((part.op === apply || images.has(part.op)) && isPath(operands(part)[0]));
   /** The watch of a path, which has not been read yet. */
   const watch = (path: Term): Term => {
-    if (isInput(path)) return call(inputAt, instance, literal(getOrCompute(inputs, path, () => inputs.size)));
+    if (isInput(path))
+      return call(inputAt, instance, literal(inputs.getOrInsertComputed(path, () => inputs.size)));
     const [from, argument] = operands(path);
     return path.op === apply
       ? call(readEntry, instance, watch(from), read(argument))

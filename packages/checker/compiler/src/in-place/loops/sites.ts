@@ -1,5 +1,4 @@
 // Decides how a loop or a set operation is evaluated when its sets are large.
-import { getOrCompute } from '../../cache.js';
 import { attempt, budget, grant } from '../values/budget.js';
 import { keyOf, listText } from '../values/canonical.js';
 import { changes, isIn } from '../values/compare.js';
@@ -49,11 +48,10 @@ const maxSlots = 64;
 const scansAfterFailedView = 16;
 
 function slotOf(site: object, locals: readonly Operand[]): Slot {
-  const byKey = getOrCompute(slots, site, () => new Map<Key, Slot>());
+  const byKey = slots.getOrInsertComputed(site, () => new Map<Key, Slot>());
   const small = locals.filter((local) => typeof local !== 'function' && !isLarge(local)) as Value[];
   if (byKey.size > maxSlots) byKey.clear();
-  return getOrCompute(
-    byKey,
+  return byKey.getOrInsertComputed(
     small.length > 1 ? listText('<', small) : keyOf(small[0] ?? 0),
     (): Slot => ({ debt: 0 }),
   );

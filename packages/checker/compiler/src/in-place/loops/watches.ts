@@ -1,5 +1,4 @@
 // Records which parts of its inputs each instance of a loop's body has read.
-import { getOrCompute } from '../../cache.js';
 import { attempt, chargeFor, giveUp } from '../values/budget.js';
 import { fits, keyOf } from '../values/canonical.js';
 import { type Change, changes, isIn, same } from '../values/compare.js';
@@ -189,14 +188,14 @@ export function readEntry({ element }: Instance, source: Watched, argument: Valu
   if (!(source instanceof Watch)) return value;
   // A watch takes much memory, so the many small rows of a table get none.
   if (argument !== element && (!isLarge(source.value) || isLarge(value)))
-    return getOrCompute((source.entries ??= new Map()), keyOf(argument), () => new Watch(value));
+    return (source.entries ??= new Map()).getOrInsertComputed(keyOf(argument), () => new Watch(value));
   (source.keyed ??= new Readers()).addAt(argument, element);
   return value;
 }
 
 export function readImage(source: Watched, image: (value: Operand) => Value): Watched {
   if (!(source instanceof Watch)) return image(source);
-  return getOrCompute((source.images ??= new Map()), image, () => new Watch(image(source.value)));
+  return (source.images ??= new Map()).getOrInsertComputed(image, () => new Watch(image(source.value)));
 }
 
 export function readMember(instance: Instance, source: Watched, value: Value): boolean {
@@ -228,7 +227,7 @@ export function readRows(
 ): Operand {
   if (!(source instanceof Watch) || probes === undefined || source.value instanceof Lazy)
     return readWhole(instance, source);
-  const join = getOrCompute((source.joins ??= new Map()), conditions, () => ({
+  const join = (source.joins ??= new Map()).getOrInsertComputed(conditions, () => ({
     classifier: new Classifier(conditions),
     readers: new Readers(),
   }));

@@ -1,6 +1,5 @@
 // The functions on interned values use the current intern table.
 import { isTuple, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../../cache.js';
 import { toTla as decode } from '../../values/convert.js';
 import { unknownSpan } from '../../values/errors.js';
 import * as interned from '../../values/intern-table.js';
@@ -57,7 +56,7 @@ export function importer(): (value: ConcreteValue) => Value {
     return isFlat ? new SmallFunction(shapeOf(all), items) : newTable(all, items);
   };
   const convert = (value: ConcreteValue): Value =>
-    typeof value === 'object' ? getOrCompute(done, value, () => build(value)) : value;
+    typeof value === 'object' ? done.getOrInsertComputed(value, () => build(value)) : value;
   return convert;
 }
 

@@ -3,7 +3,6 @@
 // Only hashes are stored: a collision makes two events dependent, which is safe.
 import type { Access, Footprint } from '@synod/compiler/internal';
 import { IntList } from '@synod/spec/internal';
-import { getOrCreate } from '@synod/state-space/core/internal';
 import { forEachScalar, hashOfKey } from '@synod/tla/internal';
 import { partitionPoint } from '../../order.js';
 import type { Matcher } from '../matcher.js';
@@ -127,7 +126,7 @@ export class AccessIndex {
     };
     keys.forEach((key, depth) => forEachScalar(key, String(depth), addCell));
     if (aspect !== undefined) addCell(`${keys.length} aspect`, aspect);
-    const table = getOrCreate(this.#byName, `${variable} ${type} ${trend} ${columns.join()}`, () => {
+    const table = this.#byName.getOrInsertComputed(`${variable} ${type} ${trend} ${columns.join()}`, () => {
       const id = this.#tables.length;
       this.#tables.push({
         id,
@@ -143,12 +142,12 @@ export class AccessIndex {
   }
 
   #joinsOf({ sample, columns, joins }: Table, relation: Relation): readonly Join[] {
-    return getOrCreate(joins, relation, () =>
+    return joins.getOrInsertComputed(relation, () =>
       this.#tables
         .filter((other) => other.sample.variable === sample.variable && relation(sample, other.sample))
         .map((other) => {
           const shared = other.columns.filter((column) => columns.includes(column));
-          const index = getOrCreate(other.indexes, shared.join(), () => this.#sorted(other, shared));
+          const index = other.indexes.getOrInsertComputed(shared.join(), () => this.#sorted(other, shared));
           return { columns: shared.map((column) => columns.indexOf(column)), index };
         }),
     );

@@ -1,5 +1,5 @@
 import { TupleTable } from '@synod/spec/internal';
-import { getOrCreate, once, renewalOf } from '@synod/state-space/core/internal';
+import { once, renewalOf } from '@synod/state-space/core/internal';
 import { InputError } from '@synod/tla';
 import { inStoredOrder, type PartialOrder } from '../../order.js';
 import { Matcher } from '../matcher.js';
@@ -255,7 +255,7 @@ export class PartialOrderSearch {
     if (accesses === undefined || accesses === indexed) return accesses;
     const enforced = renewalOf(matcher.space).enforced?.();
     this.respected = enforced?.length;
-    return getOrCreate(indexes, JSON.stringify([enforced, matcher.hidden]), () => {
+    return indexes.getOrInsertComputed(JSON.stringify([enforced, matcher.hidden]), () => {
       for (const { process, index } of inStoredOrder(
         order,
         kinds.map((lane) => lane.keys()),
@@ -298,7 +298,7 @@ export function maximalCuts(
 ): readonly MaximalCut[] {
   const byCut = new Map<string, { readonly cut: Cut; readonly states: Set<number> }>();
   for (const { cut, state } of deadEnds) {
-    getOrCreate(byCut, cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
+    byCut.getOrInsertComputed(cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
   }
   const cuts = maximalAmong(
     Array.from(byCut.values(), ({ cut }) => cut),
