@@ -1,4 +1,5 @@
 import { getBOMEncoding, TextDecoder, TextEncoder } from '@exodus/bytes/encoding-lite.js';
+import { utf8toString, utf8toStringLoose } from '@exodus/bytes/utf8.js';
 
 /** Creates the caller's kind of error. */
 export type Reject = (message: string, line: number) => Error;
@@ -17,8 +18,6 @@ const nulMessage =
   'the file has NUL bytes, so it is UTF-16 without a byte-order mark, UTF-32, or not text: save it as UTF-8';
 
 const newline = 10;
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
 /** The encoding of a file that starts with these bytes. */
@@ -44,7 +43,7 @@ function decodeLine(line: Uint8Array): string {
 /** Decodes a part of a file, in which U+FEFF is a character like any other. Returns undefined if it is invalid. */
 export function decodeUtf8(bytes: Uint8Array): string | undefined {
   try {
-    return strict.decode(bytes);
+    return utf8toString(bytes);
   } catch {
     return undefined;
   }
@@ -52,7 +51,7 @@ export function decodeUtf8(bytes: Uint8Array): string | undefined {
 
 /** Like {@link decodeUtf8}, but with U+FFFD for invalid bytes. The result is for messages, never for values. */
 export function decodeLossy(bytes: Uint8Array): string {
-  return lenient.decode(bytes);
+  return utf8toStringLoose(bytes);
 }
 
 /** Whether invalid UTF-8 is only cut short, as when its writer was stopped. */
