@@ -140,7 +140,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const reporter = createEventReporter(options, events, started.promise);
   const setup = { options, reporter, trace, hasRecoveryPoint: !extend, onReadable: started.resolve };
   const machine = await createMachine(create, setup, ownFormat);
-  const { state, application, snapshot, onRestored, startup, point, versions } = machine;
+  const { state, application, snapshot, onRestored, startup, point, versions, format } = machine;
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
   let wantsFinalSnapshot: (() => boolean) | undefined;
@@ -148,12 +148,8 @@ export async function openMember<Command, Result, Query, Reply>(
   const monitor = monitorHealth(options);
   const clients = trackClients();
   const tracing = traceDigests(options, state, trace);
-  const applicationOptions: ApplicationOptions = {
-    format: machine.format,
-    recoveryPoint: point,
-    joinGuard: versions.joinGuard(() => service?.readBarrier()),
-    applicationRecords: trace,
-  };
+  const joinGuard = versions.joinGuard(() => service?.readBarrier());
+  const internal: ApplicationOptions = { format, recoveryPoint: point, joinGuard, applicationRecords: trace };
   const memberOptions: LogOptions = {
     log: warnOperator,
     ...logOptions,
@@ -169,7 +165,7 @@ export async function openMember<Command, Result, Query, Reply>(
       if (service !== undefined) handleRequest(service, request, respond, disconnected, flow);
     },
   };
-  const log = await openServiceLog(memberOptions, applicationOptions).catch((error: unknown) => {
+  const log = await openServiceLog(memberOptions, internal).catch((error: unknown) => {
     healthServer?.close();
     throw error;
   });
