@@ -5,9 +5,11 @@ packages:
   - tools/{selfcheck,dev}/*
 # An installation from git uses the pnpm that the user has. The bootstrap fetches the pinned one itself.
 pmOnFail: ignore
-# esbuild ships prebuilt binaries, so its install script is not needed.
+# These work without their install scripts.
 allowBuilds:
   esbuild: false
+  pnpm: false
+  protobufjs: false
 # Optional peers such as vitest are installed where they are used, by tools/dev/setup.
 autoInstallPeers: false
 # The development tools are dependencies of tools/dev/setup and tools/trace, hoisted to the root. As devDependencies of the

@@ -84,10 +84,10 @@ const testCommands = (seed) => [
     'ObservedRaftQueue, by simulation',
     `${synod} explore specs/MCObservedRaftQueue.tla --cfg specs/MCObservedRaftQueueLarge.cfg --simulate --walks 2000 --seed ${seed}`,
   ],
-  ...platformCommands(seed),
+  ...platformCommands(),
 ];
 
-const platformCommands = (seed) => [
+const platformCommands = () => [
   [
     'installations',
     'SYNOD_INSTALL=all npx vitest run --mode all install.full install-methods.full nameable-types.full',

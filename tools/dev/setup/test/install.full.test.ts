@@ -17,7 +17,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { synod as synodInProcess } from '../../../trace/test/synod.js';
 import { bin, type RunResult, root, run } from './run.js';
 import { packRootPackage } from './tarballs.js';
-import { countConforming, npmExec, projectWith, runWithEmptyHome } from './user-projects.js';
+import { countConforming, projectWith, runWithEmptyHome } from './user-projects.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
 const slow = { timeout: 900_000 };
