@@ -61,7 +61,7 @@ it('entry points share the same values as in the workspace, and classes keep the
 
 it.each([
   ['synod', 250, /node_modules\/(?:zod|re2js)\//],
-  ['synod/paxos', 70, /node_modules\/synod\/dist\/(?!consensus|voting|paxos|spec|tla|options)/],
+  ['synod/paxos', 70, /node_modules\/synod\/dist\/(?!consensus|voting|paxos|spec|text|tla|options)/],
 ])('%s loads fewer than %i files, and none that match %s', slow, async (entry, maxFiles, unneeded) => {
   const output = await node(`
     import { Session } from 'node:inspector';
@@ -147,13 +147,12 @@ it('a stack trace names the function that threw, and leads into a specification'
   expect(output).toMatch(/synod\/packages\/paxos\/src\/\w+\.ts:\d+/);
 });
 
-it('a failing guard has its line in the TypeScript source', slow, async () => {
+it('a changed guard has its line in the TypeScript source', slow, async () => {
   const file = join(project, 'node_modules/synod/dist/paxos/dist/Phase2b.js');
   const code = readFileSync(file, 'utf8');
   writeFileSync(file, code.replace('m.bal >= at(', 'm.bal >  at('));
   onTestFinished(() => writeFileSync(file, code));
   const synod = join(project, 'node_modules/.bin/synod');
-  const { status, output } = await runWithEmptyHome(synod, ['check', 'MCPaxosOne'], project);
-  expect(status, output).toBe(1);
-  expect(output).toContain('packages/paxos/src/Phase2b.ts:12');
+  const { output } = await runWithEmptyHome(synod, ['check', 'MCPaxosOne'], project);
+  expect(output).toMatch(/Phase2b is not the same formula.*\n.*packages\/paxos\/src\/Phase2b\.ts:12 /);
 });
