@@ -1,5 +1,5 @@
 // `node tools/dev/setup/earlier.mjs [COMMIT]` builds an earlier commit and prints its directory, for the rolling upgrade
-// in `synod cluster --lifecycle --upgrade-from DIR`.
+// in `selfcheck lifecycle --upgrade-from DIR`.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
