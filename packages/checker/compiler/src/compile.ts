@@ -2,7 +2,7 @@ import { type Config, InputError } from '@synod/tla';
 import { falsePremises } from './checklist/assumptions.js';
 import { emitProgram } from './codegen/program.js';
 import { allowDeltas } from './deltas/eligibility.js';
-import type { Engine, OperatorRequest } from './engine.js';
+import type { Engine } from './engine.js';
 import { constant } from './ir/formula.js';
 import type { Lowered } from './ir/model.js';
 import { loadEngine, type ModelPrograms } from './load-program.js';

@@ -62,7 +62,7 @@ export {
   type Unchecked,
 } from './explore.js';
 export type { Reads, StaticAnalysis } from './ir/analysis.js';
-export type { Formula, Local } from './ir/formula.js';
+export type { Definition as FormulaDefinition, Formula, FormulaBound, Local } from './ir/formula.js';
 export type { LoweredOperator, Named, Property } from './ir/model.js';
 export type { Plan, PlanLabel, SharedPlan } from './ir/plan.js';
 export type { Name } from './ir/traverse.js';

@@ -2,10 +2,34 @@
 
 export type { CheckKind, Unchecked } from '@synod/checklist/internal';
 export type { AnyState } from '@synod/model-testing/internal';
-export type { CoarseLabels, NativeEvent, NoStepReason } from '@synod/state-space/internal';
-export type { EvaluatedChecks, InstanceCheck, InstanceRequest } from '@synod/tlc-comparison/internal';
+export type {
+  CoarseLabels,
+  NativeEvent,
+  NoStepReason,
+  OperatorColumn,
+  OperatorTable,
+  Signature,
+} from '@synod/state-space/internal';
+export type {
+  CompiledResult,
+  EvaluatedChecks,
+  InstanceCheck,
+  InstanceRequest,
+  RefinementCheck,
+  Verdict,
+} from '@synod/tlc-comparison/internal';
 export type { ExplainedDivergence } from '@synod/tlc-comparison/text/internal';
-export type { Binder, Check, EventKind, Matcher, ModelValidation } from '@synod/trace-validation/internal';
+export type {
+  Binder,
+  Check,
+  EventKind,
+  EventLog,
+  EventOrder,
+  EventPayload,
+  Matcher,
+  ModelValidation,
+  SearchContext,
+} from '@synod/trace-validation/internal';
 export type {
   Absent,
   Condition,

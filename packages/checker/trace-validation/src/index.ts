@@ -126,6 +126,7 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './run/report-run.js';
+export type { SearchContext } from './run/validate.js';
 export { type RunValidation, type Validation, validateTrace } from './run/validate.js';
 export {
   checkSafety,
@@ -154,4 +155,12 @@ export type { EventArchive } from './stream/history.js';
 export type { StreamValidator } from './stream/run-validator.js';
 export { maxKeptEvents, maxWholeEvents } from './stream/sizes.js';
 export * from './text-internal.js';
-export type { EventParameters, EventPayload, ExactTimes, SkippedLines, Trace, TraceEvent } from './trace.js';
+export type {
+  EventLog,
+  EventParameters,
+  EventPayload,
+  ExactTimes,
+  SkippedLines,
+  Trace,
+  TraceEvent,
+} from './trace.js';

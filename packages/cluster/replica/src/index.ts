@@ -7,9 +7,10 @@
 export { CodecError } from './codec/bytes.js';
 export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/codec.js';
 export { type Batch, type LogMessage, noop, type Outcome, type Vote } from './message.js';
-export type { RecoveredState, ReplicaOptions } from './options.js';
+export type { RecoveredState, ReplicaLimits, ReplicaOptions } from './options.js';
 export { openReplica, type Replica, type ReplicaStatus, requiresLogVoter } from './replica.js';
 export type { LogAction, LogEffect, LogInput, LogRecord, LogStep } from './step.js';
+export type { ResolvedTiming } from './timing.js';
 export {
   createTraceSummary,
   type ReplicaTraceSummary,

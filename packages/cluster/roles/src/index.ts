@@ -18,11 +18,15 @@ export {
 export type { HandshakeRecord, HandshakeState, IdentityGreeting, StateLoss } from './identity/state.js';
 export { type LearnerState, learner, type Votes } from './learner.js';
 export { frame } from './ledger/frame.js';
+export type { ParsedLedger } from './ledger/read.js';
+export type { LedgerHeader, StoredEntry } from './ledger/records.js';
+export type { ReplaceStep } from './ledger/rewrite.js';
 export type { Message, Message1a, Message1b, Message2a, Message2b, NodeId, PaxosMessage } from './message.js';
 export { type NodeState, node } from './node.js';
 export { proposer } from './proposer/proposer.js';
 export type { Phase, ProposerState, ReportedVote } from './proposer/state.js';
 export type { Quorums } from './quorums.js';
+export type { TraceHeader } from './refinement.js';
 export {
   addSentMessage,
   missingActions,

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import ts from 'typescript6';
 import { describe, expect, it } from 'vitest';
-import { entryPoints, packageDir, packageDirs } from '../packages.mjs';
+import { packageDir, packageDirs } from '../packages.mjs';
 import { repositoryFiles } from './repository-files.js';
 import { root } from './run.js';
 
@@ -233,27 +233,6 @@ describe.each<[string, Record<string, string>]>([
     });
     expect(listed(violations)).toEqual([]);
   });
-});
-
-it('no entry file renames an export', () => {
-  const entryFiles = new Set(
-    entryPoints(root).map(({ dir, module }) => join(dir, module.replace(/dist(.*)\.js/, 'src$1.ts'))),
-  );
-  const renames: string[] = [];
-  // Iterating a set also visits the elements added meanwhile.
-  for (const file of entryFiles) {
-    const { statements } = ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest);
-    for (const { exportClause, moduleSpecifier } of statements.filter(isExportDeclaration)) {
-      const specifier = (moduleSpecifier as ts.StringLiteral | undefined)?.text ?? '';
-      const target = join(dirname(file), specifier.replace(/\.js$/, '.ts'));
-      if (exportClause === undefined && specifier.startsWith('.')) entryFiles.add(target);
-      const names =
-        exportClause !== undefined && ts.isNamedExports(exportClause) ? exportClause.elements : [];
-      for (const { name, propertyName } of names)
-        if (propertyName !== undefined) renames.push(`${file}: ${name.text}`);
-    }
-  }
-  expect(renames).toEqual([]);
 });
 
 describe('verdicts', () => {

@@ -1,11 +1,6 @@
 import { basename } from 'node:path';
 import { type Modules, parseModule } from '@synod/compiler';
-import {
-  librariesOf,
-  loadEngine,
-  type OperatorRequest,
-  type SpecificationOptions,
-} from '@synod/compiler/internal';
+import { librariesOf, loadEngine, type SpecificationOptions } from '@synod/compiler/internal';
 import { loadSpecification, modelConfig, withStarterConfig } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';
