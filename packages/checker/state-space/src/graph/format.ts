@@ -1,5 +1,3 @@
-import type { Json } from '@synod/tla';
-
 // Synod's state graph format, version 1. As NDJSON it has a header, one line per state and one line per transition. See
 // docs/reference/state-graph-format.md.
 
@@ -25,23 +23,4 @@ export interface GraphHeader {
   readonly formals?: { readonly [action: string]: readonly string[] };
   /** For an error trace, its state IDs in order and, for a lasso, the index at which the cycle starts. */
   readonly behaviours?: readonly { readonly states: readonly number[]; readonly loop?: number }[];
-}
-
-/** A line that describes a state. */
-export interface GraphStateLine {
-  /** The state's ID. IDs count from 0 in line order. */
-  readonly state: number;
-  readonly initial?: true;
-  /** The value of each variable. */
-  readonly values: { readonly [variable: string]: Json };
-}
-
-/** A line that describes a transition. */
-export interface GraphStepLine {
-  readonly from: number;
-  /** Absent if unknown. */
-  readonly action?: string;
-  /** Absent if the action has no parameters or they are unknown. */
-  readonly params?: readonly Json[];
-  readonly to: number;
 }

@@ -126,7 +126,7 @@ const learning = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('set'), learners: z.array(nodeId) }),
 ]);
 
-/** `least` and `most` are the deprecated names of `min` and `max`. */
+/** Earlier cluster files have `least` and `most` for `min` and `max`. */
 const backoff = z
   .partialRecord(z.enum(['min', 'max', 'least', 'most']), milliseconds)
   .transform((fields, context) => {
