@@ -96,8 +96,11 @@ describe.each([
       expectRefusal(await run(args, { [file]: bytes }), message);
   });
 
-  it('may have a correctly encoded U+FFFD', async () => {
-    const files = Object.entries(plain).map(([name, content]) => [name, content.replaceAll('é', '\ufffd')]);
+  it('may have a correctly encoded U+FFFD or noncharacter', async () => {
+    const files = Object.entries(plain).map(([name, content]) => [
+      name,
+      content.replaceAll('é', '\ufffd\ufdd0'),
+    ]);
     expectPass(await run(args, Object.fromEntries(files)));
   });
 });

@@ -84,9 +84,7 @@ export function sourceLineOf(place: Place): string | undefined {
 
 /** The source line of a place with a caret under its column, if the line is known. */
 export function excerptOf(place: Place): string | undefined {
-  const text = sourceLines
-    .get(place)
-    ?.replaceAll(/(?!\t)[\p{Cc}\p{Cf}\p{Noncharacter_Code_Point}]/gu, '\ufffd');
+  const text = sourceLines.get(place)?.replaceAll(/(?!\t)[\p{Cc}\p{Cf}\p{Cs}]/gu, '\ufffd');
   if (text === undefined || text.trim() === '') return undefined;
   const number = String(place.line);
   const indent = text.slice(0, (place.column ?? 1) - 1).replaceAll(/[^\t]/gu, ' ');

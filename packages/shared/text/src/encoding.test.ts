@@ -20,7 +20,7 @@ describe.each<[string, (text: string) => Buffer]>([
   ['UTF-16LE with a mark', (text) => littleEndian(`\ufeff${text}`)],
   ['UTF-16BE with a mark', (text) => bigEndian(`\ufeff${text}`)],
 ])('%s', (_, encode) => {
-  it.each(['', '1', '\n', '上\r\n∀ 𝔸\n\ufeffé\ufffd', 'a\n\0\0\0'])(
+  it.each(['', '1', '\n', '上\r\n∀ 𝔸\n\ufeffé\ufffd', 'a\n\0\0\0', '\ufdd0\uffff\u{1f3ff}'])(
     'keeps %j, in chunks of any size',
     (text) => {
       expect(valid(encode(text))).toBe(text);
@@ -52,6 +52,15 @@ it.each([
 it('marks only the invalid parts of a file', () => {
   const words = decode(Buffer.from('one tw\u00f6 three', 'latin1'), reject).split(' ');
   expect(words.map(hasInvalidBytes)).toEqual([false, true, false]);
+});
+
+it('encodes the characters around invalid bytes unchanged', () => {
+  const bytes = Buffer.concat([
+    Buffer.from('\u{1f3ff}'),
+    Uint8Array.of(0xff),
+    Buffer.from('\ufdd0\u{1f3ff}'),
+  ]);
+  expect(Buffer.from(encodeText(decode(bytes, reject)))).toEqual(bytes);
 });
 
 it('holds back no line, however short', () => {

@@ -6,9 +6,12 @@ export type Reject = (message: string, line: number) => Error;
 
 /**
  * Stands for invalid bytes in decoded text, until a parser knows whether they are in a comment or in a value. U+FFFD
- * would not do, because programs log it. Unicode reserves this noncharacter for internal use.
+ * would not do, nor would any other character, because programs may log it. No valid file decodes to a lone surrogate.
  */
-const invalid = '\ufdd0';
+const invalid = '\udfff';
+
+/** With the flag `u`, it does not match the second half of a pair. */
+const invalidPattern = /\udfff/u;
 
 /** Why a value is refused: Latin-1's "é" and "è" would otherwise be the same value. */
 export const invalidBytesMessage =
@@ -68,13 +71,13 @@ export function endsInsideCharacter(bytes: Uint8Array): boolean {
 export function encodeText(text: string): Uint8Array {
   if (!hasInvalidBytes(text)) return encoder.encode(text);
   return concatBytes(
-    text.split(invalid).flatMap((part) => [Uint8Array.of(0xff), encoder.encode(part)]),
+    text.split(invalidPattern).flatMap((part) => [Uint8Array.of(0xff), encoder.encode(part)]),
   ).subarray(1);
 }
 
 /** Whether a part of a decoded file comes from invalid bytes. */
 export function hasInvalidBytes(text: string): boolean {
-  return text.includes(invalid);
+  return invalidPattern.test(text);
 }
 
 /**

@@ -190,7 +190,7 @@ describe.skipIf(tlc === undefined)('synod translate', () => {
     const written = readFileSync(join(cwd, 'Till.tla'), 'latin1');
     expect(written.replace(/^\\\* BEGIN TRANSLATION[^]*END TRANSLATION *\n/m, '')).toBe(text);
     expect(await checkModel(join(cwd, 'Till.tla'))).toMatchObject({ verdict: 'holds', warnings: [] });
-    expectOneLine(await synod(['translate', 'Refused.tla'], { cwd }), /Refused.tla:5:9: .*not valid UTF-8/);
+    expectOneLine(await synod(['translate', 'Refused.tla'], { cwd }), /Refused.tla:5: .*not valid UTF-8/);
     expect(readFileSync(join(cwd, 'Refused.tla'), 'latin1')).toBe(refused);
   });
 

@@ -3,7 +3,7 @@
 import { InputError } from '@synod/tla';
 import { hasInvalidBytes, invalidBytesError } from '@synod/tla/internal';
 import { type Locate, lineEnd, type Position } from './lexer.js';
-import { type Algorithm, findAlgorithm, sourceOf, type Translation } from './pluscal.js';
+import { type Algorithm, findAlgorithm, sourceOf, stripComments, type Translation } from './pluscal.js';
 
 /** The text of a module with a PlusCal algorithm. */
 export interface PlusCalSource {
@@ -32,6 +32,8 @@ export function spliceTranslation(
   output: { readonly text: string; readonly origins: readonly TokenOrigin[] },
 ): Spliced {
   const { file, text, algorithm } = source;
+  // A translator that accepts Unicode has taken different invalid bytes for the same character.
+  if (hasInvalidBytes(algorithm.code)) throw invalidAlgorithm(source);
   const translated = sourceOf(output.text, file);
   const fresh = findAlgorithm(translated)?.translation;
   const old = algorithm.translation;
@@ -58,6 +60,20 @@ export function spliceTranslation(
     return token === undefined ? algorithm.start : inFile(token.origin);
   };
   return { text: lines.toSpliced(start - 1, oldLength, ...block).join(''), locate };
+}
+
+/** The error for the first invalid bytes outside the algorithm's own comments. */
+function invalidAlgorithm({ file, text, algorithm: { start } }: PlusCalSource): InputError {
+  let prefix = '';
+  for (const [index, line] of text
+    .split(lineEnd)
+    .slice(start.line - 1)
+    .entries()) {
+    prefix += `${index === 0 ? line.slice(start.column - 1) : line}\n`;
+    if (hasInvalidBytes(line) && hasInvalidBytes(stripComments(prefix)))
+      return invalidBytesError({ file, line: start.line + index });
+  }
+  return invalidBytesError({ file, line: start.line });
 }
 
 /** Whether a translation is code, and the lines around it are those that the translator was given. */
@@ -88,6 +104,7 @@ function filePosition({ text, algorithm: { translation } }: PlusCalSource): Loca
 
 /** Turns the translator's message into an error at the first position that it names. */
 export function translatorError(source: PlusCalSource, message: string): InputError {
+  if (hasInvalidBytes(source.algorithm.code)) return invalidAlgorithm(source);
   const inFile = filePosition(source);
   const positions: Position[] = [];
   const located = message.replaceAll(/\bline (\d+), column (\d+)/g, (_, line: string, column: string) => {
@@ -96,7 +113,6 @@ export function translatorError(source: PlusCalSource, message: string): InputEr
     return `line ${position.line}, column ${position.column}`;
   });
   const place = { file: source.file, ...(positions[0] ?? source.algorithm.start) };
-  if (hasInvalidBytes(message)) return invalidBytesError(place);
   const hint = message.startsWith('Missing label')
     ? '. Add labels, or let the translator add them with the comment (* PlusCal options (label) *)'
     : '';

@@ -29,7 +29,7 @@ export interface Algorithm {
   readonly start: Position;
   /** Its text, without comments. */
   readonly code: string;
-  /** The module's text, without the earlier mentions of `--algorithm` and `BEGIN TRANSLATION`, which would mislead the translator. */
+  /** The module's text, without the earlier mentions of `--algorithm` and `BEGIN TRANSLATION`, which would mislead the translator. Invalid bytes are U+FFFD. */
   readonly translatorInput: string;
   readonly translation: Translation | undefined;
   /** Whether a new translation has a place in the module, and would replace nothing that a person may have written. */
@@ -81,7 +81,8 @@ export function findAlgorithm({
           ? line.replaceAll(/BEGIN(?= +TRANSLATION)/g, 'Begin')
           : line,
       )
-      .join('\n');
+      .join('\n')
+      .toWellFormed();
   const position = positionAt(text, start);
   const ambiguity = findAmbiguity(
     text,
@@ -329,7 +330,7 @@ export function translationWarning(module: Module): string | undefined {
 }
 
 /** Strips comments from a text that starts inside a comment, and stops where that comment ends. */
-function stripComments(text: string): string {
+export function stripComments(text: string): string {
   let [depth, result] = [0, ''];
   for (const [token] of text.matchAll(/\(\*|\*\)|\\\*.*|"(?:\\.|[^"\\\n])*"|[^]/g)) {
     if (token === '(*') depth += 1;
