@@ -31,9 +31,11 @@ export function encodingOf(start: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be'
 /**
  * Decodes a file, without its byte-order mark. It may have invalid bytes: check values with {@link hasInvalidBytes}.
  *
+ * @param file its bytes, or text from `readFileSync(path, 'utf8')`, which keeps the mark
  * @throws the error of `reject` for UTF-16 without a mark
  */
-export function decode(file: Uint8Array, reject: Reject): string {
+export function decode(file: Uint8Array | string, reject: Reject): string {
+  if (typeof file === 'string') return file.startsWith('\ufeff') ? file.slice(1) : file;
   const transcode = createTranscoder(reject);
   const bytes = concatBytes([transcode(file), transcode()]);
   return decodeUtf8(bytes) ?? Array.from(linesOf(bytes), decodeLine).join('');

@@ -233,6 +233,7 @@ a + b == a
 
   it.each(['\r\n', '\r', '\n'])('may have lines that end in %j, and a byte order mark', async (end) => {
     const text = `\ufeff${['---- MODULE M ----', 'A == 1', '====', ''].join(end)}`;
+    expect(await parseModule(text, 'M.tla')).toEqual(await parseModule(text.slice(1), 'M.tla'));
     expect((await parseModule(text, 'M.tla')).units).toMatchObject([{ name: 'A' }]);
   });
 

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { counted } from '@synod/tla/internal';
+import { counted, decodeText } from '@synod/tla/internal';
 import { findMisalignedBullet } from '../diagnose/bullets.js';
 import { withRemedy } from '../diagnose/syntax.js';
 import { catchStackOverflow, errorAt } from './errors.js';
@@ -40,7 +40,7 @@ import { TokenCursor } from './token-cursor.js';
  * each has a file, line and column
  */
 export async function parseModule(text: string, file: string): Promise<Module> {
-  return parseSource(tokenize(text, file));
+  return parseSource(tokenize(decodeText(text), file));
 }
 
 /** Parses text that was generated from a file. Spans and errors refer to that file. */

@@ -27,6 +27,8 @@ describe('every format gives the same history', () => {
   it.each([
     ['JSON lines', `# two clients\r\n\r\n${json.join('\r\n')}`],
     ['a JSON array', `\uFEFF[${json.join(',\n')}]`],
+    ['a comment after a byte-order mark', `\uFEFF// two clients\n${json.join('\n')}`],
+    ['concatenated files with byte-order marks', json.map((line) => `\uFEFF${line}\r\n`).join('')],
     ['multi-line objects', expected.map((event) => JSON.stringify(event, null, 2)).join('\n')],
     ['an array with a trailing comma', `[\n${json.join(',\n')},\n]`],
     ['an array with comments and CR line endings', `// two clients\r[\r${json.join(',\r# then\r')}]`],

@@ -1,4 +1,4 @@
-import { hasInvalidBytes, invalidBytesMessage, requireValid } from '@synod/text/internal';
+import { decode, hasInvalidBytes, invalidBytesMessage, requireValid } from '@synod/text/internal';
 import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
 import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
 import { type ParsedEvent, parseEvent, withKeys } from './events.js';
@@ -66,9 +66,13 @@ function withoutFields({ fields: _, ...event }: ParsedEvent): HistoryEvent {
   return event;
 }
 
-/** Normalizes line endings, and removes comments and Markdown fences. Line numbers are preserved. */
+/**
+ * Normalizes line endings, and removes comments, Markdown fences, and the byte-order mark of each file that was
+ * concatenated. Line numbers are preserved.
+ */
 function normalize(text: string): string {
-  return text.replaceAll(/\r\n?/g, '\n').replaceAll(/^[ \t]*(?:#[ \t]|\/\/|```).*/gm, '');
+  const lines = text.split(/\r\n?|\n/).map((line) => decode(line, invalidBytes));
+  return lines.join('\n').replaceAll(/^[ \t]*(?:#[ \t]|\/\/|```).*/gm, '');
 }
 
 function parseAnyFormat(text: string): {

@@ -2,7 +2,7 @@ import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_p
 import { once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { InputError, type Json } from '@synod/tla';
-import { decodeUtf8, transcoderFor } from '@synod/tla/internal';
+import { decodeText, decodeUtf8, transcoderFor } from '@synod/tla/internal';
 import { maxDelayMs } from './time-limit.js';
 
 /** Options for running an implementation as a child process. */
@@ -69,7 +69,8 @@ export function startLineProtocol(
     if (pending === undefined)
       return stop(protocolError(`${command} wrote a line while no request was pending: ${truncate(line)}`));
     try {
-      const response = JSON.parse(line) as Json;
+      // A .NET program that opens a writer for each reply starts each with a byte-order mark.
+      const response = JSON.parse(decodeText(line)) as Json;
       hasResponded = true;
       const request = pending;
       pending = undefined;

@@ -93,6 +93,13 @@ describe('the encoding of replies', () => {
     expect(await request(Buffer.from('\ufeff"\u00e9"\n', encoding))).toBe('\u00e9');
   });
 
+  it('may have a byte-order mark before each reply', async () => {
+    const script = String.raw`process.stdin.on('data', () => process.stdout.write('\ufeff1\n'))`;
+    const client = startLineProtocol(process.execPath, ['-e', script]);
+    const replies = client.request({}).then(async (first) => [first, await client.request({})]);
+    expect(await replies.finally(() => client.close())).toEqual([1, 1]);
+  });
+
   it.each([
     ['latin1', 'not valid UTF-8'],
     ['utf16le', 'UTF-16 without a byte-order mark'],

@@ -94,6 +94,7 @@ describe('parseConfig', () => {
   test('accepts CRLF line endings and a byte-order mark', () => {
     const text = '\ufeffCONSTANT X = 2147483647\r\nSPECIFICATION Spec\r\n';
     expect(parseConfig(text)).toMatchObject({ constants: { X: 2147483647 }, specification: 'Spec' });
+    expect(parseConfig(text)).toEqual(parseConfig(text.slice(1)));
   });
 
   test.each(['ConL', 'ConS', 'ConV', 'Lab', 'Val'])('parses %s.cfg', (name) => {

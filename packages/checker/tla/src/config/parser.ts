@@ -1,4 +1,5 @@
 import { InputError, type Place } from '../error.js';
+import { decodeText } from '../text/encoding.js';
 import type { TlaValue } from '../values/value.js';
 import { type ConstantsDraft, readConstant, type Substitution } from './constants.js';
 import { missingValueError, withRemedy } from './remedies.js';
@@ -128,7 +129,7 @@ interface Draft extends ConstantsDraft {
  * occur only once
  */
 export function parseConfig(text: string, file?: string): Config {
-  const cursor = new ConfigCursor(configText(text, file), file);
+  const cursor = new ConfigCursor(configText(decodeText(text), file), file);
   const draft: Draft = {
     entries: new Map(),
     warnings: [],

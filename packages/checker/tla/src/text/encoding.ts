@@ -17,11 +17,12 @@ function rejectAt(place: Place): Reject {
  * Decodes a file as UTF-8, or as its byte-order mark says. Invalid bytes are left to Synod's parsers, which ignore them
  * in a comment and reject them in a value.
  *
+ * @param content a string only loses its mark
  * @param place the file, for error messages
  * @throws InputError `encoding` for UTF-16 without a byte-order mark
  */
-export function decodeText(bytes: Uint8Array, place: Place = {}): string {
-  return decode(bytes, rejectAt(place));
+export function decodeText(content: Uint8Array | string, place: Place = {}): string {
+  return decode(content, rejectAt(place));
 }
 
 /**

@@ -1,7 +1,7 @@
 import { InputError, type Place } from '../error.js';
 import { placeAt } from '../parse/cursor.js';
 import type { Json } from '../values/json.js';
-import { validText } from './encoding.js';
+import { decodeText, validText } from './encoding.js';
 
 /**
  * JSON.parse with better errors.
@@ -10,7 +10,7 @@ import { validText } from './encoding.js';
  * a trailing comma or Python's NaN
  */
 export function parseJson(text: string, place: Place = {}): Json {
-  const content = validText(text, place);
+  const content = validText(decodeText(text), place);
   try {
     return JSON.parse(content) as Json;
   } catch (cause) {

@@ -13,6 +13,11 @@ import {
 } from '../index.js';
 
 describe('parseErrorTrace', () => {
+  test('ignores a byte-order mark', () => {
+    const text = fixture('BadL.json');
+    expect(parseErrorTrace(`\ufeff${text}`)).toEqual(parseErrorTrace(text));
+  });
+
   test('reads a lasso with action arguments', () => {
     const trace = parseErrorTrace(fixture('BadL.json'));
     expect(trace.variables).toEqual(['x', 'o']);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapping, rejectionOf } from '../../test/mapping-log.js';
+import { mapping, mappingText, rejectionOf } from '../../test/mapping-log.js';
 import { readMapping } from './compile.js';
 
 const rule = { action: 'A' };
@@ -32,6 +32,10 @@ describe('a mapping file', () => {
       order: 'clock',
       place: { file: 'm.json' },
     });
+  });
+
+  it('may start with a byte-order mark', () => {
+    expect(readMapping(`\ufeff${mappingText({ lines: [rule] })}`, 'm.json').rules).toHaveLength(1);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 import { didYouMean } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
-import { parseJson } from '@synod/tla/internal';
+import { decodeText, parseJson } from '@synod/tla/internal';
 import { zod } from '#libraries';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
@@ -56,9 +56,10 @@ export interface Mapping {
  * @throws InputError that names the invalid rule and field
  */
 export function readMapping(text: string, file: string): Mapping {
-  const fail = createFail(text, file);
-  parseJson(text, { file });
-  const mapping = checkMapping(parseExactly(text, refuseRepeats(fail)), fail);
+  const content = decodeText(text);
+  const fail = createFail(content, file);
+  parseJson(content, { file });
+  const mapping = checkMapping(parseExactly(content, refuseRepeats(fail)), fail);
   const { tables = {}, let: values = {}, every: defaults = {}, lines, otherLines = 'count' } = mapping;
   const { spec, constants, model, init, hidden, repeatable, order } = mapping;
   const headerEntries = Object.entries({ spec, constants, model, init, hidden, repeatable, order });

@@ -106,6 +106,7 @@ describe('readConfiguration', () => {
       writeFileSync(file, bytes);
       expect(readConfiguration(file)).toEqual(parseConfiguration(text, file));
     }
+    expect(parseConfiguration(`\uFEFF${text}`, file)).toEqual(parseConfiguration(text, file));
     writeFileSync(file, littleEndian.subarray(2));
     expect(() => readConfiguration(file)).toThrow('UTF-16 without a byte-order mark');
     writeFileSync(file, text, 'latin1');

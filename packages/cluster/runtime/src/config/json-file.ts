@@ -39,7 +39,7 @@ export function parseJson<T>(text: string, schema: z.ZodType<T>, file: string): 
 
 function parseJsonText(text: string, file: string): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(decode(text, encodingError));
   } catch (cause) {
     // The message may quote control characters from the file.
     return rejectConfiguration(

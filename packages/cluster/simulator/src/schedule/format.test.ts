@@ -37,9 +37,9 @@ it.each([
   }
 });
 
-it('parses every kind of move, and tolerates CRLF and blank lines', () => {
+it('parses every kind of move, and tolerates a byte-order mark, CRLF and blank lines', () => {
   const text = scheduleText({ cluster, moves });
-  const windows = `${text.replaceAll('\n', '\r\n')}\r\n`;
+  const windows = `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`;
   for (const variant of [text, text.trimEnd(), `\n${text}\n \n`, windows]) {
     expect(readSchedule(variant)).toEqual({ cluster, moves });
   }

@@ -1,5 +1,5 @@
 import { type Cluster, type LearningMode, type Quorums, validateCluster } from '@synod/roles';
-import { requireValid } from '@synod/text/internal';
+import { decode, requireValid } from '@synod/text/internal';
 import { ScheduleError } from '../errors.js';
 import type { MachineMove } from '../simulation/node.js';
 import { expectString, type FieldReader, fieldReader } from './field-reader.js';
@@ -22,10 +22,11 @@ interface ParsedSchedule {
   readonly moves: readonly { readonly fields: FieldReader; readonly lineNumber: number }[];
 }
 
+const encodingError = (message: string, line: number): Error =>
+  new ScheduleError('json', `${message}.`, line);
+
 export function parseSchedule(text: string): ParsedSchedule {
-  const lines = requireValid(text, (message, line) => new ScheduleError('json', `${message}.`, line)).split(
-    '\n',
-  );
+  const lines = requireValid(decode(text, encodingError), encodingError).split('\n');
   const [first, ...rest] = Array.from(lines, (line, i) => ({ line, lineNumber: i + 1 })).filter(
     ({ line }) => line.trim() !== '',
   );
