@@ -36,6 +36,13 @@ it.each(['{}', '\n{}', '上下の説明\n{}'])('refuses %j in UTF-16 without a m
   }
 });
 
+it.each(['bad request: \u0016\u0003\0\u0001\0\u0002\n{}\n', 'start\nchild: h\0i\0\n{}\n'])(
+  'accepts the NULs within a line of %j',
+  (text) => {
+    expect(valid(Buffer.from(text))).toBe(text);
+  },
+);
+
 it.each([
   ['Latin-1', Buffer.from('a\r\nb\r\u00e9\n', 'latin1'), 3],
   ['a truncated character', Buffer.from('a\n∀').subarray(0, -1), 2],

@@ -141,9 +141,12 @@ function fromUtf16(encoding: string): (bytes?: Uint8Array) => Uint8Array {
   };
 }
 
-/** NUL is valid UTF-8, so a reader might skip such lines. A later run of NULs is different: crashes leave those behind. */
+/**
+ * Whether the file or one of its first lines starts like UTF-16. NUL is valid UTF-8, so a reader might skip such lines.
+ * Other NULs are different: crashes leave runs of them behind, and servers log binary requests.
+ */
 function hasNulPadding(bytes: Uint8Array): boolean {
-  return /^.?\0|\0[^\0]\0/s.test(decodeLossy(bytes.subarray(0, 1024)));
+  return /^.?\0|\n\0?[^\0]\0[^\0]/s.test(decodeLossy(bytes.subarray(0, 1024)));
 }
 
 function* linesOf(bytes: Uint8Array): Generator<Uint8Array> {
