@@ -117,6 +117,12 @@ it.each([
   );
 });
 
+it('does not skip a logged event that has invalid bytes between its fields', async () => {
+  const text = 'INFO 0 :invoke :write 1\nINFO 0 :ok\u00a0:write 1\n';
+  expectPass(await run(history('history.log'), { 'history.log': text }));
+  expectRefusal(await run(history('history.log'), { 'history.log': latin1(text) }), /:2: .*not valid UTF-8/);
+});
+
 it('ignores Latin-1 in the comments within a module', async () => {
   const [start, end] = module.split('VARIABLE') as [string, string];
   const bytes = Buffer.concat([Buffer.from(start), latin1('(* é *) \\* è\n'), Buffer.from(`VARIABLE${end}`)]);

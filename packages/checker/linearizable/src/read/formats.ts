@@ -121,6 +121,9 @@ function readLog(text: string): {
   for (const [index, line] of text.split('\n').entries()) {
     const match = loggedEvent.exec(line.trimEnd());
     if (match === null) {
+      // Latin-1's no-break space must not turn an event into a line that is skipped.
+      if (hasInvalidBytes(line) && /:(?:invoke|ok|fail|info)\b/.test(line))
+        throw invalidBytes(invalidBytesMessage, index + 1);
       if (line.trim() !== '') otherLines++;
       continue;
     }
