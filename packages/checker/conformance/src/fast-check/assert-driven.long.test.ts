@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Parcels, parcelsModel } from '../../test/parcels.js';
 import { type Adapter, assertDriven, driven } from './index.js';
 
@@ -186,6 +187,27 @@ describe('plugins', () => {
       expect(report.mock.calls.map(([{ failed }]) => failed)).toEqual([false, true]);
     },
   );
+
+  it('report a slow program as slow, although its abandoned runs go on', async () => {
+    const adapter = shop();
+    const slow: Adapter<Parcels> = {
+      ...adapter,
+      step: (...call) => sleep(1).then(() => adapter.step(...call)),
+    };
+    const options = { seed: 1, numRuns: 1, minLength: 6, maxLength: 8 };
+    await assertDriven(model, slow, { ...options, plugins: [fc.timeout(60_000)] });
+    const running = assertDriven(model, slow, { ...options, plugins: [fc.timeout(60)] });
+    expect(await failure(running)).toMatch(/^Property timeout/);
+  });
+
+  it('are taken from configureGlobal, as by fc.assert', async () => {
+    const saved = fc.readConfigureGlobal();
+    onTestFinished(() => fc.configureGlobal(saved));
+    const report = vi.fn<() => void>();
+    fc.configureGlobal({ ...saved, plugins: [reporter(report)] } as fc.GlobalParameters);
+    await assertDriven(model, shop(), { seed: 1, numRuns: 5 });
+    expect(report).toHaveBeenCalledOnce();
+  });
 
   it('may replace the message', async () => {
     const plugins = [reporter(({ failed }) => expect(failed, 'my message').toBe(false))];

@@ -79,16 +79,22 @@ export async function assertDriven<V extends Vocabulary>(
   const { expired } = settings;
   const opened = await openInTime(model, settings, ({ space }) => space.initial);
   const driver = new Driver(opened, adapter, { ...driveOptions(options), expired });
+  let running = 0;
   const property = driverProperty(opened, options, async (behaviour) => {
-    const failure = await driver.run(behaviour, new Set()).catch((error: unknown) => {
+    // A run that fast-check's `timeout` gave up goes on using the adapter, so a correct program may seem to diverge.
+    const isDisturbed = running++ > 0;
+    try {
+      const failure = await driver.run(behaviour, new Set());
+      if (!isDisturbed) throwIfDiverged(failure, driver.events);
+    } catch (error) {
       // A timeout during shrinking must not replace the failure.
-      if (driver.failure !== undefined && isInconclusive(error)) return undefined;
-      throw error;
-    });
-    throwIfDiverged(failure, driver.events);
+      if (!isDisturbed && !(driver.failure !== undefined && isInconclusive(error))) throw error;
+    } finally {
+      running -= 1;
+    }
   });
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;
-  const { examples = [], path = '', plugins = [] } = parameters;
+  const { examples = [], path = '', plugins = [] } = { ...fc.readConfigureGlobal(), ...parameters };
   // The first plugin that throws determines the error. The user's may replace our message, but cannot hide a failure.
   const reporter: fc.Plugin<[ModelBehaviour<V>]> = () => ({
     onAllRunsComplete: (details) => throwIfFailed(details, opened, driver),
