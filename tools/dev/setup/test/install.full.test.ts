@@ -255,13 +255,21 @@ describe('from the tarball, with npm,', () => {
       });
       it('forgotten', () => void expect(stuck).toTranscribe('Lock.tla'));`;
     writeFileSync(join(project, 'lock.test.ts'), tests);
+    const concurrent = `${tests.slice(0, tests.indexOf("it('awaited'"))}
+      it.concurrent('first', () => {});
+      it.concurrent('late', async () => {
+        await new Promise((resolve) => setTimeout(resolve));
+        void expect(stuck).toTranscribe('Lock.tla');
+      });`;
+    writeFileSync(join(project, 'concurrent-lock.test.ts'), concurrent);
     const { output } = await runWithEmptyHome(
       process.execPath,
       ['node_modules/vitest/vitest.mjs', 'run', '--testTimeout=0', 'lock.test.ts'],
       project,
     );
     expect(output).toMatch(/FAIL +lock.test.ts > forgotten\n.*differs from Lock.tla/);
-    expect(output).toMatch(/Tests +1 failed \| 1 passed/);
+    expect(output).toMatch(/Test Files +2 failed/);
+    expect(output).not.toContain('> awaited');
   });
 });
 

@@ -15,7 +15,7 @@ import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 import * as vitest from 'vitest';
 import { withFailureData } from './failure.js';
 import { toCover } from './to-cover.js';
-import { toTranscribe } from './to-transcribe.js';
+import { finishAssertions, toTranscribe } from './to-transcribe.js';
 import { type ConformOptions, toConformTo } from './trace-matchers.js';
 
 export type { Thresholds } from '@synod/model-testing/internal';
@@ -58,6 +58,12 @@ if (!(Number.parseInt(version, 10) >= 5)) {
     'peer-version',
     `synod/conformance/vitest needs vitest 5 or later, but found ${version}; run "npm install --save-dev vitest@5"`,
   );
+}
+
+try {
+  vitest.afterAll(finishAssertions, Infinity);
+} catch {
+  // A program may import this module outside vitest, for its other exports.
 }
 
 vitest.expect.extend({

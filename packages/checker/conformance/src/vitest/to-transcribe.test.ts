@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { Lock } from '../../test/lock/lock-specification.js';
 import './index.js';
-import { toTranscribe } from './to-transcribe.js';
+import { finishAssertions, toTranscribe } from './to-transcribe.js';
 
 const module = new URL('../../test/lock/Lock.tla', import.meta.url);
 const lockWithoutGiveUp: typeof Lock = {
@@ -51,6 +51,13 @@ it('fails the test even if it is not awaited', async () => {
   await expect(Promise.all(task.promises ?? [])).rejects.toThrow(/GiveUp/);
   expect((await result).pass).toBe(false);
   expect(task.promises).toEqual([]);
+});
+
+it('fails the file if it is not awaited and vitest names no test', async () => {
+  void toTranscribe({}, Lock, module);
+  await finishAssertions();
+  void toTranscribe({}, lockWithoutGiveUp, module);
+  await expect(finishAssertions()).rejects.toThrow(/GiveUp/);
 });
 
 it('rejects an unknown option, with or without .not', async () => {

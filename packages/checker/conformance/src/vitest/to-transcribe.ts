@@ -13,6 +13,14 @@ interface Task {
   promises?: Promise<unknown>[];
 }
 
+/** The assertions that vitest attributes to no test, such as those of concurrent tests that use the global `expect`. */
+const outsideTests: Task = {};
+
+/** Waits for those assertions. Call it at the end of a test file. */
+export async function finishAssertions(): Promise<void> {
+  await Promise.all(outsideTests.promises ?? []);
+}
+
 /** The context that vitest gives a matcher. `isNot` is undefined unless the assertion is negated with `.not`. */
 export interface MatcherContext {
   readonly isNot?: boolean | undefined;
@@ -32,7 +40,7 @@ export function toTranscribe(
   options?: TranscriptionOptions,
 ): Promise<MatcherResult> {
   const result = runCheck(received, resolveFromTest(module, context.testPath), options);
-  waitFor(context.task, rejectOnFailure(result, context.isNot === true));
+  waitFor(context.task ?? outsideTests, rejectOnFailure(result, context.isNot === true));
   return result;
 }
 
@@ -79,8 +87,7 @@ function resolveFromTest(module: FileReference, testPath: string | undefined): F
 }
 
 /** Makes the test wait for the assertion, so that a missing `await` cannot hide a failure. */
-function waitFor(task: Task | undefined, assertion: Promise<void>): void {
-  if (task === undefined) return;
+function waitFor(task: Task, assertion: Promise<void>): void {
   const settled = assertion.finally(() => {
     task.promises = (task.promises ?? []).filter((promise) => promise !== settled);
   });
