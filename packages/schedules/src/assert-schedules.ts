@@ -65,12 +65,6 @@ export function assertSchedules(
   scenario: ScheduleScenario,
   options?: ScheduleOptions,
 ): Promise<ScheduleReport>;
-/** Repeats the first signature, because `Parameters<typeof assertSchedules>` reads the last. */
-export function assertSchedules(
-  module: FileReference,
-  scenario: ScheduleScenario,
-  options?: ScheduleOptions,
-): Promise<ScheduleReport>;
 export async function assertSchedules(...args: readonly unknown[]): Promise<ScheduleReport> {
   const { module, scenario, options } = readArguments(args);
   if (Sandbox.active !== undefined)

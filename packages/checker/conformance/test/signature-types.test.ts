@@ -2,8 +2,6 @@
 import {
   type Adapter,
   type assertConforms,
-  type ConformsOptions,
-  type driveBehaviours,
   type EquivalenceOptions,
   type Model,
   type NativeAdapter,
@@ -16,11 +14,8 @@ import type { Lock } from './lock/lock-types.js';
 
 it('gives Parameters the adapters that receive the trace format', () => {
   type Released = Adapter<Lock> | NativeAdapter<Lock>;
-  expectTypeOf<Parameters<typeof assertConforms<Lock>>[1]>().toEqualTypeOf<Released>();
-  expectTypeOf<Parameters<typeof driveBehaviours<Lock>>[1]>().toEqualTypeOf<Released>();
   expectTypeOf<Parameters<typeof assertDriven<Lock>>[1]>().toEqualTypeOf<Released>();
   expectTypeOf<Parameters<typeof driven<Lock>>[1]>().toEqualTypeOf<Released>();
-  expectTypeOf<Parameters<typeof assertConforms>[2]>().toEqualTypeOf<ConformsOptions | undefined>();
 });
 
 it('gives the other adapters their contextual types', () => {

@@ -16,7 +16,7 @@ import { checkOptions, checkRequired, type OptionRule, rejectOptions } from '@sy
 import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printOnce, printUnchecked } from '../print-once.js';
-import type { Adapter, AnyAdapter, AnyState, NativeAdapter, UntypedAdapter } from './adapter.js';
+import type { AnyAdapter, AnyState, UntypedAdapter } from './adapter.js';
 import { partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
 import { type DriveResult, Driver, driveAll } from './driver.js';
@@ -50,12 +50,6 @@ export function assertConforms<
 >(
   model: Model<V> | FileReference,
   adapter: AnyAdapter<V, State, Event>,
-  options?: ConformsOptions,
-): Promise<void>;
-/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
-export function assertConforms<V extends Vocabulary = AnyVocabulary>(
-  model: Model<V> | FileReference,
-  adapter: Adapter<V> | NativeAdapter<V>,
   options?: ConformsOptions,
 ): Promise<void>;
 export async function assertConforms<V extends Vocabulary>(

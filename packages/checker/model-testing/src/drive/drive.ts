@@ -3,7 +3,7 @@ import type { AnyVocabulary, Model, NativeEvent, Vocabulary } from '@synod/state
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
-import type { Adapter, AnyAdapter, AnyState, NativeAdapter, UntypedAdapter } from './adapter.js';
+import type { AnyAdapter, AnyState, UntypedAdapter } from './adapter.js';
 import { driveAll } from './driver.js';
 import type { DriveOptions, DriveReport } from './report.js';
 
@@ -33,13 +33,6 @@ export function driveBehaviours<
 >(
   model: Model<V>,
   adapter: AnyAdapter<V, State, Event>,
-  behaviours: Iterable<SpaceBehaviour>,
-  options?: DriveOptions,
-): Promise<DriveReport>;
-/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
-export function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
-  model: Model<V>,
-  adapter: Adapter<V> | NativeAdapter<V>,
   behaviours: Iterable<SpaceBehaviour>,
   options?: DriveOptions,
 ): Promise<DriveReport>;
