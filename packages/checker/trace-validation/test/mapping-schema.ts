@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { conversions } from '../src/mapping/convert.js';
 import { formatNames, systemFormatNames } from '../src/mapping/formats.js';
 import { mappingSchema } from '../src/mapping/schema.js';
-import { valueSchemas } from '../src/read/value-schema.js';
+import { valueSchemas } from './value-schema.js';
 
 const { complete: completeValue, observed: observedValue } = valueSchemas();
 

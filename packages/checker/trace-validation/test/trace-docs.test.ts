@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readExecution } from '../src/read/any-format.js';
 import { joinTraces } from '../src/read/join.js';
-import { traceSchema } from '../src/read/json-schema.js';
 import { readTrace } from '../src/read/parser.js';
 import type { Trace } from '../src/trace.js';
+import { traceSchema } from './trace-schema.js';
 import { observedJson, rejectionOf } from './traces.js';
 
 const page = readFileSync(new URL('../../../../docs/reference/trace-format.md', import.meta.url), 'utf8');

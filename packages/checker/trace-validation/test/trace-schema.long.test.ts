@@ -8,7 +8,6 @@ import { createPatternReader } from '../src/pattern/read.js';
 import { eventSchema, headerSchema } from '../src/read/line-schema.js';
 import { readEvent, readHeader } from '../src/read/parse-line.js';
 import { readTrace } from '../src/read/parser.js';
-import { valueSchemas } from '../src/read/value-schema.js';
 import { type Schema, validator } from './json-schema.js';
 import { eventLines, headerLines } from './line-arbitraries.js';
 import { linesOfDraft } from './oracle/draft.js';
@@ -17,6 +16,7 @@ import { textOf } from './oracle/lines.js';
 import { mutateTrace } from './oracle/mutate.js';
 import { randomTrace } from './oracle/random-trace.js';
 import { traceSchemaFile, traceSchemaText } from './trace-schema.js';
+import { valueSchemas } from './value-schema.js';
 
 const { complete: completeValue, observed: observedValue } = valueSchemas();
 

@@ -1,10 +1,9 @@
 import type * as z from 'zod';
 import { zod } from '#libraries';
-import type { ValueSchemas } from './line-schema.js';
+import type { ValueSchemas } from '../src/read/line-schema.js';
 
 // The JSON encoding of TLA+ values in a trace, for the published JSON Schema. Traces are parsed by readPattern, which
-// accepts the same values but is faster and has better error messages; a test compares it with these schemas. The
-// schemas are kept out of the public types, because zod's types need DOM or Node typings.
+// accepts the same values but is faster and has better error messages; a test compares it with these schemas.
 
 export function valueSchemas(): ValueSchemas {
   const z = zod();
