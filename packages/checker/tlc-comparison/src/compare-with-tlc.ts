@@ -1,6 +1,5 @@
 import { depth, type StateGraph, type TransitionSystem } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
 import { compareGraphs, compareSides } from './compare-graphs.js';
 import { compareValues } from './compare-operators.js';
 import type { Divergence, Side } from './divergence.js';
@@ -31,12 +30,8 @@ export interface Verdict {
 
 /** Options for `check`. */
 export interface CheckOptions {
-  /** Called periodically with a description of the current phase. */
-  readonly onProgress?: (phase: string) => void;
   /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
-  /** The results for the compiled TLA+ specification. If given, they are compared with the TLC and TypeScript results. */
-  readonly text?: CompiledResult;
 }
 
 /**
@@ -49,11 +44,9 @@ export function check<S>(
   expected: TlcExport,
   options: CheckOptions = {},
 ): Verdict {
-  checkOptions(options, { onProgress: 'function', startsAnywhere: 'boolean', text: 'object' }, 'check');
-  const { onProgress, startsAnywhere = false, text: compiled } = options;
-  const typescript = exploreTypeScript(system, { expected: expected.graph.size, startsAnywhere, onProgress });
-  onProgress?.('comparing');
-  return compareResults(system, expected, typescript, compiled);
+  const { startsAnywhere = false } = options;
+  const typescript = exploreTypeScript(system, { expected: expected.graph.size, startsAnywhere });
+  return compareResults(system, expected, typescript);
 }
 
 /** Compares the results of the TypeScript and compiled specifications with TLC's export and with each other. */

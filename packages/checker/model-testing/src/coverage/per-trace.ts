@@ -1,6 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import type { ExtendedSpace } from '@synod/state-space/internal';
-import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import type { OptionKinds } from '@synod/tla/internal';
 import type { TraceEvent, Validation } from '@synod/trace-validation/internal';
 import { buildLattice, type EventSteps, eventSteps } from './build-lattice.js';
 import type { Lattice } from './lattice.js';
@@ -57,7 +57,6 @@ export function traceCoverage(
   graph: StateGraph,
   limits: CoverageLimits = {},
 ): TraceCoverage {
-  checkOptions(limits, coverageLimitKinds, 'traceCoverage');
   const { trace, outcome } = validation;
   const events = trace.events.length;
   if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, noCoverage, noCoverage);

@@ -11,7 +11,6 @@ import { type FileReference, pathOf, readConfigText } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import type { EventsOption } from '../model/model-options.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
-import { checkFileOptions } from '../model/source-options.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
 export interface EngineFiles extends EventsOption, Pick<SpecificationOptions, 'constant' | 'libraries'> {
@@ -44,7 +43,6 @@ function missingCfgError(file: string, error: InputError): InputError {
  * @throws InputError if a file cannot be read or uses a construct that the compiler does not support
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
-  checkFileOptions(files, 'openEngine');
   const { spec, cfg: config, asked: isGoalDirected = false, keep: cache } = files;
   const { expired, events, constant } = files;
   const library = librariesOf(files);

@@ -262,7 +262,6 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
   constants: Constants,
   options: ModelOfOptions = {},
 ): Model<V> {
-  checkOptions(options, { limit: 'number' }, 'modelOf');
   const { limit = 1_000_000 } = options;
   const system = instantiate(specification, constants);
   const name = `${system.name} in TypeScript`;

@@ -8,7 +8,7 @@ import type { OpenModelOptions } from './from-graph.js';
 import { engineModel, modelOf } from './from-spec.js';
 import type { Model } from './model.js';
 import type { EventsOption, ModelSettings } from './model-options.js';
-import { checkFileOptions } from './source-options.js';
+import { fileOptionKinds } from './source-options.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** A TypeScript specification with the values of its constants. */
@@ -37,7 +37,7 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
     checkOptions<TypeScriptModel<V>>(source, kinds, 'openSpecification with "model"');
     return modelOf(source.model, source.constants, { limit: source.maxStates });
   }
-  checkFileOptions(source, 'openSpecification');
+  checkOptions<object>(source, fileOptionKinds, 'openSpecification');
   if (source.graph !== undefined && (source as EventsOption).events !== undefined)
     rejectOptions(
       'the steps of a graph have the labels that TLC gave them, so they cannot be named: with "events" (--events), pass the module without the graph',

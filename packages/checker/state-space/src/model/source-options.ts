@@ -1,10 +1,7 @@
-import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import type { OptionKinds } from '@synod/tla/internal';
 
-/**
- * The options of every function that opens a specification from files. They share one table, because the types let a
- * program pass the same object to all of them.
- */
-const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
+/** The options with which `openSpecification` opens a specification from files. */
+export const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
   spec: 'path',
   cfg: 'path',
   libraries: 'paths',
@@ -19,8 +16,3 @@ const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
   expired: 'function',
   asked: 'boolean',
 };
-
-/** @throws InputError `unknown-option`, `options` */
-export function checkFileOptions(options: object, owner: string): void {
-  checkOptions<object>(options, fileOptionKinds, owner);
-}

@@ -1,6 +1,5 @@
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
 import { matchesQuery } from './query.js';
 import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
@@ -18,17 +17,6 @@ export interface GraphSpaceOptions extends Pick<StateSpace, 'invariants'> {
 
 /** The state space of an explicit graph, whether exported by TLC or found by exploration. */
 export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): StateSpace {
-  checkOptions(
-    options,
-    {
-      parameters: 'boolean',
-      formals: 'object',
-      coarse: 'object',
-      operators: 'object',
-      invariants: 'array',
-    },
-    'graphSpace',
-  );
   const cache = new WeakMap<StepQuery, Uint8Array>();
   const selectLabels = (query: StepQuery): Uint8Array =>
     cache.getOrInsertComputed(query, () => matchingLabelMask(graph, query));

@@ -3,7 +3,6 @@ import { traverseStateSpace } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { assertNoViewOrSymmetry, memoize } from '@synod/state-space/internal';
 import { key } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
 /** Options for `certifyEngine`. */
@@ -20,7 +19,6 @@ export interface CertifyEngineOptions {
  * @throws InputError `view` or `symmetry` if the model has a VIEW or SYMMETRY, because the reduced graph is not exact
  */
 export function certifyEngine(engine: Engine, options: CertifyEngineOptions = {}): GraphCertificate {
-  checkOptions(options, { limit: 'number', onProgress: 'function' }, 'certifyEngine');
   const { limit = Number.POSITIVE_INFINITY, onProgress } = options;
   assertNoViewOrSymmetry(engine);
   const certifier = new Certifier(engine.variables);

@@ -2,7 +2,6 @@ import { IntList, labelKey } from '@synod/spec/internal';
 import { createLabelReader } from '@synod/state-space/internal';
 import type { TlcExportSource } from '@synod/state-space/node/internal';
 import { type Chunks, key, readDotValues } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
 import { Certifier, type GraphCertificate } from './certificate.js';
 import { TransitionDeduplicator } from './deduplicate.js';
 
@@ -32,7 +31,6 @@ export async function certifyExport(
   source: CertifiedSource,
   options: CertifyExportOptions = {},
 ): Promise<GraphCertificate> {
-  checkOptions(options, { window: 'number' }, 'certifyExport');
   const { window = 1 << 16 } = options;
   // The states whose transitions are more than `window` lines apart. Each pass returns the new ones as `reopened`.
   const scattered = new Set<number>();

@@ -11,7 +11,6 @@ import {
   stepGraphOf,
 } from '@synod/state-space/internal';
 import { InputError, product, type TlaValue } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
 import { isInstanceProperty, type ModelWithRefinements } from '../instance-refinement.js';
 import { violatedName } from '../violation-names.js';
 import { deadlocks, propertyViolations, violationsBeyondConstraints } from './cfg-violations.js';
@@ -38,20 +37,6 @@ export interface ExploreCompiledOptions {
 
 /** Explores a compiled specification, evaluates operators, and checks the invariants and properties in its cfg file. */
 export function exploreCompiled(engine: Engine, options: ExploreCompiledOptions): CompiledResult {
-  checkOptions(
-    options,
-    {
-      expected: 'number',
-      operators: 'array',
-      asked: 'array',
-      domain: 'function',
-      find: 'function',
-      instances: 'function',
-      limit: 'number',
-      onProgress: 'function',
-    },
-    'lookAtText',
-  );
   // Operators from a custom lookup are bound to this engine's state layout, so the engine cannot be replaced.
   return options.find
     ? exploreWith(engine, options)

@@ -6,7 +6,6 @@ import type { EventLog, EventPayload, Trace, TraceEvent } from '../trace.js';
 import { inBatches, maxBatchEvents } from './batches.js';
 import { eventOf, FastEventParser } from './fast-path/events.js';
 import { TraceLineReader } from './line-reader.js';
-import { checkTraceSource } from './source-options.js';
 import { type Line, LineSplitter } from './split-lines.js';
 import type { TraceSource } from './stream.js';
 
@@ -197,7 +196,6 @@ class EventColumns implements EventLog {
  * @throws InputError with file, line and field for invalid input, and for a trace without events
  */
 export async function readTrace(source: TraceSource): Promise<Trace> {
-  checkTraceSource(source, 'readTrace');
   const reader = new TraceParser(source);
   for await (const chunk of source.chunks) reader.push(chunk);
   return reader.finish();

@@ -58,10 +58,3 @@ it('bootstrapLog leaves no file open if reading the initial state throws', async
   );
   expect([...open]).toEqual([]);
 });
-
-it('bootstrapLog writes nothing if an option is misspelt', async () => {
-  const disk = memoryDisk();
-  const options = { ...a1, disk, adress: 'h:2' };
-  await expect(bootstrapLog(options, { index: 1, state: [Uint8Array.of(1)] })).rejects.toThrow(/adress/);
-  expect(await disk.list('d')).toEqual([]);
-});

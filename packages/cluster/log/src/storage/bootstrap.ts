@@ -3,7 +3,6 @@ import type { Batch, LogRecord } from '@synod/replica';
 import { clusterOf, type NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
 import type { LogDisk } from '@synod/runtime/internal';
-import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { type Configuration, encodeConfiguration, toCluster } from '../configuration/configuration.js';
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';
 import { logDirectoryOf, openMemberDisk } from './member-disk.js';
@@ -19,8 +18,6 @@ export interface BootstrapOptions {
   readonly address: string;
   readonly disk?: LogDisk;
 }
-
-const optionNames = namesOf<BootstrapOptions>()('folder node cluster address disk');
 
 /**
  * The gap that a recovered cluster leaves in command indexes and in the application's own counters, so that it never
@@ -39,7 +36,6 @@ export async function bootstrapLog(
   options: BootstrapOptions,
   { index, state }: { readonly index: number; readonly state: Chunks },
 ): Promise<Configuration> {
-  rejectUnknownOptions(options, optionNames, 'bootstrapLog');
   const { folder, node, cluster: name, disk } = options;
   const memberDisk = openMemberDisk(folder, node, name, disk);
   if ((await memberDisk.latest()) !== undefined)
@@ -84,7 +80,6 @@ export interface ForcedRecovery {
  * @throws RuntimeError `no-log`, `no-state` or `changing`, or the errors of `openLogStorage`
  */
 export async function forceNewCluster(options: BootstrapOptions, dryRun = false): Promise<ForcedRecovery> {
-  rejectUnknownOptions(options, optionNames, 'forceNewCluster');
   const { folder, node, cluster: name, disk } = options;
   const latest = await openMemberDisk(folder, node, name, disk).latest();
   if (latest === undefined) throw new RuntimeError('no-log', `${folder} does not contain a log.`);

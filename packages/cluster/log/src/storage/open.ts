@@ -2,14 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Cluster, HandshakeRecord, NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
-import {
-  type LogDisk,
-  namesOf,
-  nodeDisk,
-  rejectUnknownOptions,
-  shortDigest,
-  withDiskErrors,
-} from '@synod/runtime/internal';
+import { type LogDisk, nodeDisk, shortDigest, withDiskErrors } from '@synod/runtime/internal';
 import type { ConfigurationStart } from '../configuration/configuration.js';
 import type { LogStore } from '../store.js';
 import type { FormatStore } from './format.js';
@@ -49,10 +42,6 @@ export interface LogStorageOptions {
   readonly hasEnded?: boolean;
 }
 
-const optionNames = namesOf<LogStorageOptions>()(
-  'folder node cluster configuration disk segmentBytes first hasEnded',
-);
-
 /**
  * The initial contents of a log that continues an earlier configuration. Its members already know each other's
  * identities.
@@ -91,7 +80,6 @@ export interface LogStorage extends LogStore {
  */
 export async function openLogStorage(options: LogStorageOptions): Promise<LogStorage> {
   const { folder, disk = nodeDisk } = options;
-  rejectUnknownOptions(options, optionNames, 'openLogStorage');
   await withDiskErrors(folder, 'created', () => disk.makeFolder(folder));
   const release = await withDiskErrors(folder, 'locked', () => disk.lock(folder));
   try {

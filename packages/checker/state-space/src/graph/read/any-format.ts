@@ -19,7 +19,6 @@ export async function readGraph(source: GraphSource): Promise<ExportedGraph> {
 
 /** Reads a file whose format is known. Readers for formats other than DOT are loaded on demand. */
 export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise<ExportedGraph> {
-  checkOptions(source, graphSourceKinds, 'readGraphAs');
   switch (kind) {
     case 'dot': {
       const { builder: _, ...exported } = await readDotGraph(source);

@@ -1,13 +1,6 @@
 import { GraphBuilder } from '@synod/spec';
 import { InputError, type Place, parseState, stateReader, type TlaValue } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
-import {
-  type Behaviour,
-  type ExportedGraph,
-  type GraphSource,
-  graphSourceKinds,
-  type ParsedLabel,
-} from '../exported-graph.js';
+import type { Behaviour, ExportedGraph, GraphSource, ParsedLabel } from '../exported-graph.js';
 import { createLabelReader } from './labels.js';
 
 /** `1: <Initial predicate>`, `2: <Add(p1) line 8, …>`, `5: Stuttering`, `3: Back to state: <Reset line 9, …>`. */
@@ -27,7 +20,6 @@ export function readPrintedTraces(
   printed: readonly string[],
   source: Omit<GraphSource, 'chunks'>,
 ): ExportedGraph {
-  checkOptions(source, graphSourceKinds, 'readPrintedTraces');
   const { file } = source;
   const [first] = printed;
   if (first === undefined) throw new InputError('no-trace', "TLC's output has no error trace.", { file });

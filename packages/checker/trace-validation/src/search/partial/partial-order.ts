@@ -3,7 +3,6 @@ import { once, renewalOf } from '@synod/state-space/core/internal';
 import { InputError } from '@synod/tla';
 import { inStoredOrder, type PartialOrder } from '../../order.js';
 import { Matcher } from '../matcher.js';
-import { checkSearchOptions } from '../options.js';
 import {
   type Attempt,
   type Cut,
@@ -317,7 +316,6 @@ export function maximalAmong(
   reached: Iterable<Cut>,
   options: Pick<SearchOptions, 'expired'> = {},
 ): readonly Cut[] {
-  checkSearchOptions(options, 'maximalAmong');
   const { expired } = options;
   const sorted = [...reached].toSorted((a, b) => {
     const index = a.findIndex((count, process) => count !== b[process]);
