@@ -7,6 +7,6 @@
 export type { ClusterMove } from './code/cluster.js';
 export { type ClusterRun, runCluster } from './code/cluster-runs.js';
 export { pathsIn, textOf } from './content.js';
-export { type Chapter, chapters, exercises, findExercise, type NumberedExercise, usedBy } from './course.js';
-export type { Counterexample, Exercise, Files, Grade, Grader, ModelSource, Submission } from './exercise.js';
+export { chapters, exercises, findExercise, type NumberedExercise, usedBy } from './course.js';
+export type { Counterexample, Exercise, Files, Grade, ModelSource } from './exercise.js';
 export { gradeWith, isSameText, startingText } from './grade.js';

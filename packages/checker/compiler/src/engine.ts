@@ -29,8 +29,6 @@ export interface Engine {
    * emit. The set of distinct states is the same.
    */
   readonly uncounted?: readonly string[];
-  /** If this engine does not generate states in TLC's order, returns one that does. */
-  readonly inOrder?: () => Engine;
   /**
    * Returns a memoizing engine for the same model, with a different state encoding, that is faster for large searches.
    * Use it through `withSearchEngine`, because the search may have to restart.

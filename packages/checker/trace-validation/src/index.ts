@@ -65,7 +65,6 @@ export { type Line, splitLines } from './read/split-lines.js';
 export {
   type BatchedStream,
   streamBatches,
-  streamTrace,
   type TraceSource,
   type TraceStream,
 } from './read/stream.js';

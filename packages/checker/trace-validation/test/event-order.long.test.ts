@@ -1,11 +1,10 @@
 import { randomNumbers } from '@synod/spec/internal';
 import { describe, expect, it } from 'vitest';
-import { readMappedLog, streamMappedLog } from '../src/mapping/read-log.js';
+import { readMappedLog, streamMappedBatches } from '../src/mapping/read-log.js';
 import { orderEvents } from '../src/order.js';
 import { joinTraces } from '../src/read/join.js';
 import type { TraceReport } from '../src/report/report.js';
 import { reportTrace } from '../src/run/check-trace.js';
-import { followTrace } from '../src/run/validate.js';
 import type { Trace } from '../src/trace.js';
 import { log, mapping, rejectionOf } from './mapping-log.js';
 import { modelOfText, traceOfLines } from './text-model.js';
@@ -103,7 +102,7 @@ describe('orderBy', () => {
   });
 
   it('streams the events in time order', async () => {
-    const { header, events } = streamMappedLog(
+    const { header, events } = streamMappedBatches(
       mapping({ lines, ...byTime }),
       log(release('a', 2), acquire('a', 1)),
     );
@@ -246,9 +245,6 @@ describe('a total order', () => {
     const warnings = [expect.stringMatching(message)];
     expect(report(trace, false)).toMatchObject({ verdict: 'conforms', warnings });
     expect(report(trace)).toMatchObject({ verdict: 'could not tell', reason: warnings[0] });
-    const follower = followTrace(trace.header, (lock.onDemand ?? lock).space);
-    for (const event of trace.events) follower.push(event);
-    expect(follower.warnings).toEqual(warnings);
   });
 
   it.each([

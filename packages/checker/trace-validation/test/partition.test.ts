@@ -8,7 +8,7 @@ import { joinTraces } from '../src/read/join.js';
 import type { TraceReport } from '../src/report/report.js';
 import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import type { ReportOptions } from '../src/run/report-run.js';
-import { followTrace, validateTrace } from '../src/run/validate.js';
+import { validateTrace } from '../src/run/validate.js';
 import { divergenceText } from '../src/text/divergence.js';
 import { headline } from '../src/text/headline.js';
 import { log, mapping, rejectionOf, traced } from './mapping-log.js';
@@ -141,7 +141,6 @@ describe('a partitioned log', () => {
   it('is refused by the code that validates a single run', async () => {
     const trace = await traced(fields, ...steps('Place:a Pay:b'));
     expect(() => validateTrace(trace, model.space)).toThrow('partitionBy: validateTrace');
-    expect(() => followTrace(trace.header, model.space)).toThrow('partitionBy: followTrace');
     expect(() => orderEvents(trace)).toThrow('partitionBy');
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readMapping } from '../src/mapping/compile.js';
 import type { LogSource } from '../src/mapping/map-log.js';
 import { PartJoiner } from '../src/mapping/partial-lines.js';
-import { readMappedLog, streamMappedLog } from '../src/mapping/read-log.js';
+import { readMappedLog, streamMappedBatches } from '../src/mapping/read-log.js';
 import { joinTraces } from '../src/read/join.js';
 import { recordsText } from '../src/text/records.js';
 import { fieldRules, textRules, validateLock } from './lock.js';
@@ -530,7 +530,7 @@ describe('the counts', () => {
       { when: { '$.msg': 'idle' }, ignore: true },
       acquire,
     ];
-    const stream = streamMappedLog(
+    const stream = streamMappedBatches(
       mapping({ lines }),
       log({ msg: 'idle' }, 'panic', {}, '{"msg":', { lost: true }, acquired, acquired),
     );

@@ -151,18 +151,11 @@ export function memberConfiguration(
   };
 }
 
-/**
- * Returns the arguments of `connectStore` for the members of a configuration.
- *
- * @param name replaces `{id}` in certificate paths
- */
-export function clientConfiguration(
-  { members, cluster, tls }: ServerConfiguration,
-  name = 'client',
-): ClientConfiguration {
+/** Returns the arguments of `connectStore` for the members of a configuration. */
+export function clientConfiguration({ members, cluster, tls }: ServerConfiguration): ClientConfiguration {
   return {
     addresses: Object.values(members),
-    options: { cluster, ...(tls && { tls: tlsFilesFor(name, tls) }) },
+    options: { cluster, ...(tls && { tls: tlsFilesFor('client', tls) }) },
   };
 }
 

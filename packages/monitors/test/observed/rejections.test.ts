@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
 import { temporaryDir } from '@synod/testing';
-import { streamTrace } from '@synod/trace-validation/internal';
+import { streamBatches } from '@synod/trace-validation/internal';
 import { expect, it, vi } from 'vitest';
 import { EntryTable } from '../../src/observed/entry-table.js';
 import { validateObserved } from '../../src/observed/validate.js';
@@ -52,7 +52,7 @@ it('reports a server whose last lines are missing, according to the clocks', asy
 /** Validates a file that has the next of these contents each time that it is opened. */
 function validateVersions(versions: string[], isExpired: boolean) {
   const file = 'run.ndjson';
-  const open = () => streamTrace({ chunks: versions.splice(0, 1), file });
+  const open = () => streamBatches({ chunks: versions.splice(0, 1), file });
   const context = { openProject: () => openProject(undefined), expired: () => isExpired, progress: () => {} };
   return validateObserved(spec, [{ file, open }], {}, context);
 }

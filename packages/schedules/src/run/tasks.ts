@@ -44,12 +44,6 @@ export class Tasks {
     return this.#mostLive === 1 && this.#live.size === 1 && this.unfinished.includes(scenarioLabel);
   }
 
-  /** Describes the first error of a task. If the run has not failed, then something caught it. */
-  get firstFailure(): string | undefined {
-    const [first] = this.throwers;
-    return first && `${first[1]} (${errorText(first[0]).split('\n', 1)[0]})`;
-  }
-
   /** Fails the run. The error is blamed on the task that threw it, however it has propagated since. */
   fail(title: string, cause: unknown): void {
     const thrower = this.throwers.get(cause);

@@ -5,7 +5,7 @@ import { segmentName } from '@synod/monitors/internal';
 import type { Deadline, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { Input } from '@synod/tla/node/internal';
-import { detectTraceFormat, streamTrace } from '@synod/trace-validation/internal';
+import { detectTraceFormat, streamBatches } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { untilAborted } from './until-aborted.js';
 
@@ -57,7 +57,7 @@ async function classifyContent(input: Input, isFollowed: boolean): Promise<Class
       ? { kind: 'trace', chunks: input.peek() }
       : await detectTraceFormat(input.peek(), file);
     if (kind !== 'trace') return { isDocument: true };
-    const { header } = await streamTrace({ chunks, file, part: true });
+    const { header } = await streamBatches({ chunks, file, part: true });
     return { header };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

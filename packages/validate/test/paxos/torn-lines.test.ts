@@ -1,4 +1,4 @@
-import { readTrace, streamTrace, type TraceEvent } from '@synod/trace-validation/internal';
+import { readTrace, streamBatches, type TraceEvent } from '@synod/trace-validation/internal';
 import { describe, expect, test } from 'vitest';
 import { check, chosen, parse, split, trace } from './traces.js';
 
@@ -12,7 +12,7 @@ async function whole(...parts: Part[]) {
 }
 
 async function streamOf(chunks: readonly Uint8Array[]) {
-  const stream = await streamTrace({ file: 'b', chunks });
+  const stream = await streamBatches({ file: 'b', chunks });
   const events: TraceEvent[] = [];
   for await (const event of stream.events) events.push(event);
   return { events, leftOut: stream.leftOut };

@@ -260,8 +260,7 @@ class PathSearch {
         const order =
           node.domain.now.length + node.domain.next.length > 0 ? compareByFalseSelectors : compareByDistance;
         return this.#withWitnesses(node.domain, path, then, (witnesses) => {
-          const bodies = mapIterable(
-            witnesses,
+          const bodies = Iterator.from(witnesses).map(
             (witness): LazyNode =>
               () =>
                 node.body(...witness)(),
@@ -410,10 +409,6 @@ class PathSearch {
   #shouldPrune(path: Path): boolean {
     return path.selectorMisses > 0 || path.misses > this.#tolerance;
   }
-}
-
-function* mapIterable<T, U>(items: Iterable<T>, transform: (item: T) => U): Iterable<U> {
-  for (const item of items) yield transform(item);
 }
 
 /**

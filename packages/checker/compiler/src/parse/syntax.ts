@@ -292,23 +292,6 @@ function mayContainExpressions(part: unknown): part is object {
   return typeof part === 'object' && part !== null && !('endLine' in part || 'module' in part);
 }
 
-/** One item of a bulleted list, with the items of its nested lists. */
-export interface Bullet {
-  readonly bullet: '/\\' | '\\/';
-  /** The item without its bullet. */
-  readonly span: Span;
-  readonly items: readonly Bullet[];
-}
-
-/** The items of a bulleted list. For any other expression, the items of the outermost lists inside it. */
-export function bulletsOf(expression: Expression): Bullet[] {
-  if ((expression.type !== 'conjunction' && expression.type !== 'disjunction') || !expression.bulleted) {
-    return subexpressions(expression).flatMap(bulletsOf);
-  }
-  const bullet = expression.type === 'conjunction' ? '/\\' : '\\/';
-  return expression.items.map((item) => ({ bullet, span: item.span, items: bulletsOf(item) }));
-}
-
 /** One line of a module's text. */
 export interface SourceLine {
   /** 1-based. */

@@ -49,15 +49,8 @@ export function packGraph(graph: StateGraph): PackedGraph {
   return { name, variables, size, initial, ...steps, generated, components, tuples, labels };
 }
 
-/** A deserialized graph. A state can also be looked up by the indices of its values in `components`. */
-type UnpackedGraph = StateGraph &
-  Pick<PackedGraph, 'components' | 'tuples'> & {
-    /** Finds the state with these indices into `components`. Returns -1 if there is none or an index is -1. */
-    findTuple(tuple: ArrayLike<number>): number;
-  };
-
 /** Deserializes a graph. Values are parsed on demand. */
-export function unpackGraph(packed: PackedGraph): UnpackedGraph {
+export function unpackGraph(packed: PackedGraph): StateGraph {
   const { variables, components, tuples } = packed;
   const values = components.map((): TlaValue[] => []);
   let cachedIndex: ReturnType<typeof buildIndex> | undefined;
@@ -77,7 +70,6 @@ export function unpackGraph(packed: PackedGraph): UnpackedGraph {
       const { idsByKey, states } = index();
       return states.find(stateValues.map((value, i) => idsByKey[i]?.get(key(value)) ?? -1));
     },
-    findTuple: (tuple) => index().states.find(tuple),
   };
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { log, mapped, mapping, rejectionOf, traced } from '../../test/mapping-log.js';
 import { mapLog } from './map-log.js';
-import { readMappedLog, streamMappedLog } from './read-log.js';
+import { readMappedLog, streamMappedBatches } from './read-log.js';
 
 const byName = (name: string, overrides: object = {}): object => ({
   when: { '$.name': name },
@@ -266,7 +266,7 @@ describe('a growing log', () => {
         yield text;
       }
     }
-    const { events, warnings, header } = streamMappedLog(mapping({ lines: [byName('A'), byName('B')] }), {
+    const { events, warnings, header } = streamMappedBatches(mapping({ lines: [byName('A'), byName('B')] }), {
       chunks: chunks(),
       file: 'log',
     });

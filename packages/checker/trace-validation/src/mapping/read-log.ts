@@ -8,7 +8,7 @@ import { inBatches, maxBatchEvents, readyBatches } from '../read/batches.js';
 import { readEvent } from '../read/parse-line.js';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
 import { checkTraceSource } from '../read/source-options.js';
-import type { BatchedStream, TraceStream } from '../read/stream.js';
+import type { BatchedStream } from '../read/stream.js';
 import { hasClocks } from '../stamps.js';
 import { narrowOrder } from '../time-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
@@ -43,12 +43,6 @@ export async function readMappedLog(mapping: Mapping, source: LogSource): Promis
  * after the last event. If timestamps order the events, any later line may come first, so none is yielded before the
  * end of the log.
  */
-export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
-  checkTraceSource(source, 'streamMappedLog');
-  return streamMappedBatches(mapping, source);
-}
-
-/** Like {@link streamMappedLog}, with batches. */
 export function streamMappedBatches(mapping: Mapping, source: LogSource): BatchedStream {
   const { header, clocks } = headerOf(mapping);
   const log = mapLog(mapping, source, clocks);

@@ -8,7 +8,7 @@ import { readExecutionSync } from './any-format-sync.js';
 import { TraceLineReader } from './line-reader.js';
 import { TraceParser } from './parser.js';
 import { splitLines } from './split-lines.js';
-import { streamTrace } from './stream.js';
+import { streamBatches } from './stream.js';
 
 /** The line-by-line parser's result for a file, or its error. */
 async function parseLineByLine(bytes: Uint8Array): Promise<unknown> {
@@ -28,7 +28,7 @@ async function parseStream(bytes: Uint8Array, chunkSize: number): Promise<unknow
       header,
       events: stream,
       warnings,
-    } = await streamTrace({ chunks: inChunks(bytes, chunkSize), file: 'log' });
+    } = await streamBatches({ chunks: inChunks(bytes, chunkSize), file: 'log' });
     const events = [];
     for await (const event of stream) events.push(event);
     return { header, events, warnings };

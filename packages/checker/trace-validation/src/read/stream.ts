@@ -6,7 +6,6 @@ import { maxBatchEvents, readyBatches } from './batches.js';
 import { BoundedCache, type CacheLimits } from './bounded-cache.js';
 import { eventOf, FastEventParser } from './fast-path/events.js';
 import { TraceLineReader } from './line-reader.js';
-import { checkTraceSource } from './source-options.js';
 import { type Line, type LineSplitter, RotationMarker, rotatingLines } from './split-lines.js';
 
 /** The content of a trace file, and its name in messages. */
@@ -48,12 +47,6 @@ export interface BatchedStream extends TraceStream {
  * @throws InputError for an invalid header. Iterating the events throws for an invalid line and, at the end, for
  * missing sequence numbers or a trace without events
  */
-export async function streamTrace(source: TraceSource): Promise<TraceStream> {
-  checkTraceSource(source, 'streamTrace');
-  return streamBatches(source);
-}
-
-/** Like {@link streamTrace}, with batches. */
 export async function streamBatches(source: TraceSource): Promise<BatchedStream> {
   const reader = new TraceLineReader(source);
   const batches = readBatches(source, reader);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fileOf, inChunks, observedJson } from '../../test/traces.js';
 import { readTrace } from './parser.js';
-import { streamTrace } from './stream.js';
+import { streamBatches } from './stream.js';
 
 const minimalHeader = '{"trace":1,"spec":"Paxos"}';
 const step = '{"action":"Phase1a"}';
@@ -114,7 +114,7 @@ describe('a trace', () => {
       events.push('wrote two');
       yield '{"action":"C"';
     }
-    const stream = await streamTrace({ chunks: growing(), file: 'log' });
+    const stream = await streamBatches({ chunks: growing(), file: 'log' });
     expect(events).toEqual([]);
     for await (const { action } of stream.events) events.push(String(action));
     expect(events).toEqual(['wrote half a line', 'A', 'B', 'wrote two']);

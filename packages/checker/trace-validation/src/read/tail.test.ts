@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { RotationMarker } from './split-lines.js';
-import { streamTrace } from './stream.js';
+import { streamBatches } from './stream.js';
 import { tail } from './tail.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-tail-'));
@@ -180,7 +180,7 @@ describe('a rotated trace', () => {
   const header = '{"trace":1,"spec":"S"}\n';
   async function eventsOf(rest: string, next: string): Promise<readonly string[]> {
     writeFileSync(file, `${header}{"action":"A"}\n${rest}`);
-    const { events } = await streamTrace({ chunks: follow([[rename('.1'), append(next)]]), file: 'log' });
+    const { events } = await streamBatches({ chunks: follow([[rename('.1'), append(next)]]), file: 'log' });
     const found: string[] = [];
     for await (const { action, place } of events) found.push(`${action}:${place.line}`);
     return found;

@@ -3,7 +3,7 @@ import { graphSpace, modelSpace, type StateSpace } from '@synod/state-space/inte
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/ticks-trace.js';
-import { followTrace, validateTrace } from './validate.js';
+import { validateTrace } from './validate.js';
 
 const system = ticks(['a', 'b'], 3);
 const formals = new Map(system.actions.map(({ name }) => [name, ['p']]));
@@ -104,12 +104,6 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
 
   it('of another specification is rejected', async () => {
     await expect(validate(space, [tick('a')], { spec: 'Tocks' })).rejects.toThrow('the trace is for Tocks');
-  });
-
-  it('gives the same result when validated incrementally', async () => {
-    const trace = await ticksTrace([tick('a', 1), tick('b', 1), tick('b', 1), tick('b', 2)]);
-    const follower = followTrace(trace.header, space);
-    expect(trace.events.map((event) => follower.push(event))).toEqual([true, true, false, false]);
   });
 
   it('throws at the frontier limit or the deadline', async () => {

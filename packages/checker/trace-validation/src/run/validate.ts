@@ -1,11 +1,10 @@
-import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
+import type { StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { passHeader, passOf } from '../causal/passes.js';
 import { ProcessLogs } from '../causal/process-logs.js';
 import { traceOf } from '../events.js';
 import { earliestFailure } from '../explain/earliest.js';
-import { LineOrderChecker } from '../line-order.js';
-import { type EventOrder, nextEvents, orderEvents, orderWarnings, refuseCausal } from '../order.js';
+import { type EventOrder, nextEvents, orderEvents, orderWarnings } from '../order.js';
 import { assertSingleRun } from '../partition/single-run.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from '../pattern/empty-objects.js';
 import {
@@ -390,46 +389,4 @@ export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]
     .flatMap(({ cut }) => nextEvents(order, cut))
     .toSorted((a, b) => a.process - b.process || a.index - b.index);
   return first && order.event(first.process, first.index);
-}
-
-/** An incremental validator for a trace that is still being written. */
-export interface IncrementalValidator {
-  /** Matches one more event. Returns false if no behaviour matches it or an earlier event was rejected. */
-  push(event: TraceEvent): boolean;
-  /** A message for each part of the trace that could not be compared so far. */
-  readonly warnings: readonly string[];
-}
-
-/**
- * Validates a totally ordered trace incrementally, event by event.
- *
- * @throws InputError in the same cases as {@link validateTrace}; `push` can also throw it
- */
-export function followTrace(
-  header: TraceHeader,
-  space: StateSpace,
-  options: SearchOptions = {},
-): IncrementalValidator {
-  const ignored = checkSearchOptions(options, 'followTrace');
-  assertSingleRun(header, 'followTrace');
-  refuseCausal(header, 'followTrace');
-  assertSameSpec({ header }, space);
-  const { binder, matcher, starts } = bindHeader(header, space, options);
-  const search = new TotalOrderSearch(matcher, starts, options);
-  const markRepeat = binder.markRepeats(header);
-  const lineOrder = new LineOrderChecker(header);
-  let isMatching = starts.length > 0;
-  return {
-    push(event) {
-      lineOrder.add(event);
-      isMatching &&= search.push(
-        markRepeat(binder.kind(event), () => event),
-        event,
-      );
-      return isMatching;
-    },
-    get warnings() {
-      return [...ignored, ...binder.warnings, ...lineOrder.warnings];
-    },
-  };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { modelOfText, traceOfLines } from '../../test/text-model.js';
-import { followTrace, validateTrace } from '../run/validate.js';
+import { validateTrace } from '../run/validate.js';
 
 const { space } = await modelOfText(
   String.raw`---- MODULE Mutex ----
@@ -26,6 +26,4 @@ it.each<[string, object, object, boolean]>([
   const events = [first, second].map((event) => ({ action: 'Acquire', ...event }));
   const trace = traceOfLines({ trace: 1, spec: 'Mutex', repeatable: ['Acquire'] }, events);
   expect(validateTrace(trace, space).outcome.conforms).toBe(conforms);
-  const follower = followTrace(trace.header, space);
-  expect(trace.events.map((event) => follower.push(event))).toEqual([true, conforms]);
 });

@@ -1,4 +1,3 @@
-import type { Cluster } from '@synod/roles';
 import { type ByteRequestHandler, RuntimeError, type Transport } from '@synod/runtime';
 import { createHandshake, type Handshake, systemTimers } from '@synod/runtime/internal';
 import { type Member, startMember } from '../member/member.js';
@@ -16,9 +15,7 @@ export interface RunOptions extends Omit<MemberOptions, 'channel' | 'handshake'>
 
 /** This node as a member of one configuration. */
 export interface RunningMember {
-  readonly cluster: Cluster;
   readonly configuration: number;
-  readonly transport: Transport;
   readonly store: LogStore;
   readonly handshake: Handshake;
   readonly member: Member;
@@ -79,5 +76,5 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
     await stop({ error }).catch(() => {});
     throw error;
   }
-  return { cluster, configuration, transport, store, handshake, member, stop };
+  return { configuration, store, handshake, member, stop };
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { clusterOf } from '@synod/roles';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Configuration, encodeConfiguration } from '../configuration/configuration.js';
-import { inspectLog, inspectLogs } from './inspect.js';
+import { inspectLogs } from './inspect.js';
 import { openMemberDisk } from './member-disk.js';
 import { openLogStorage } from './open.js';
 
@@ -76,9 +76,12 @@ it('all corruption is reported, not only the first instance', async () => {
 it('a torn write is reported with its offset', async () => {
   const storage = await openLogStorage({ folder: data, node: 'a1', cluster: clusterOf(['a1']) });
   await storage.close();
-  expect(await inspectLog(data)).not.toHaveProperty('torn');
+  expect(await inspectLogs(data)).toEqual({
+    logs: [expect.not.objectContaining({ torn: expect.anything() })],
+    damage: [],
+  });
   const file = join(data, 'segment.1');
   const intact = readFileSync(file);
   writeFileSync(file, Buffer.concat([intact, intact.subarray(0, 5)]));
-  expect(await inspectLog(data)).toMatchObject({ torn: intact.length });
+  expect(await inspectLogs(data)).toMatchObject({ logs: [{ torn: intact.length }], damage: [] });
 });

@@ -46,21 +46,8 @@ export interface StoredLogs {
 const chunkBytes = 1024 ** 2;
 
 /**
- * Inspects a member's latest log without modifying or locking it. Every byte that the member needs is verified,
- * including the snapshot. The member may be running.
- *
- * @returns undefined if the directory has no log
- * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `disk-failed`, `read-only`
- */
-export async function inspectLog(dir: string, disk: LogDisk = nodeDisk): Promise<StoredLog | undefined> {
-  const { logs, damage: corruptionErrors } = await inspectLogs(dir, disk);
-  if (corruptionErrors[0] !== undefined) throw corruptionErrors[0];
-  return logs.at(-1);
-}
-
-/**
- * Inspects all logs of a member, like `inspectLog`. Corruption is returned instead of thrown, and the rest is still
- * read.
+ * Inspects all logs of a member without modifying or locking them, so the member may be running. Every byte that it needs
+ * is verified, including the snapshot. Corruption is returned instead of thrown, and the rest is still read.
  *
  * @throws RuntimeError `other-version`, `disk-failed`, `read-only`
  */

@@ -1,7 +1,7 @@
 import { clusterOf } from '@synod/roles';
 import { type DiskOperation, type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { expect, it } from 'vitest';
-import { inspectLog } from './inspect.js';
+import { inspectLogs } from './inspect.js';
 import { type LogStorage, openLogStorage } from './open.js';
 
 const openOn = (disk: MemoryDisk): Promise<LogStorage> =>
@@ -62,7 +62,7 @@ it('a large snapshot is removed gradually once it has no readers, so that votes 
   await storage.close();
 });
 
-it('inspectLog reads the next snapshot if compaction removes a large snapshot while it is being read', async () => {
+it('inspectLogs reads the next snapshot if compaction removes a large snapshot while it is being read', async () => {
   let hasCompacted = false;
   const disk = memoryDisk();
   const storage = await openOn(disk);
@@ -79,7 +79,10 @@ it('inspectLog reads the next snapshot if compaction removes a large snapshot wh
       return reader && { ...reader, size: mebibyte };
     },
   };
-  expect(await inspectLog('data', other)).toMatchObject({ snapshot: { slot: 2, size: 1 } });
+  expect(await inspectLogs('data', other)).toMatchObject({
+    logs: [{ snapshot: { slot: 2, size: 1 } }],
+    damage: [],
+  });
   expect(hasCompacted).toBe(true);
   await storage.close();
 });

@@ -6,7 +6,7 @@ import { clusterOf, frame } from '@synod/roles';
 import { type DiskOperation, type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { nodeDisk } from '@synod/runtime/internal';
 import { describe, expect, it } from 'vitest';
-import { inspectLog } from './inspect.js';
+import { inspectLogs } from './inspect.js';
 import { type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
 import type { SyncSource, WrittenRecords } from './sync-report.js';
 
@@ -390,15 +390,16 @@ it('on real files, the log is locked but can be inspected, and a replaced snapsh
     await old?.close();
     await storage.close();
     expect(readdirSync(dir).toSorted()).toEqual(['segment.1', 'snapshot.5']);
-    const log = await inspectLog(dir);
-    expect(log).toMatchObject({
+    const { logs, damage } = await inspectLogs(dir);
+    expect(damage).toEqual([]);
+    expect(logs.at(-1)).toMatchObject({
       node: 'a1',
       snapshot: { slot: 2, size: 1 },
       records: votes(1, 3),
       position: 3,
     });
     truncateSync(join(dir, 'snapshot.5'), 100);
-    await expect(inspectLog(dir)).rejects.toMatchObject({ code: 'damaged-snapshot' });
+    expect((await inspectLogs(dir)).damage[0]).toMatchObject({ code: 'damaged-snapshot' });
   } finally {
     rmSync(dir, { recursive: true });
   }

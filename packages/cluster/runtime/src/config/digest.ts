@@ -45,8 +45,8 @@ export function clusterDigest(cluster: Cluster, log?: number | string): string {
  * A prefix of the configuration digest, as stored in WALs. It is long enough to distinguish the configurations of
  * one cluster.
  */
-export function shortDigest(cluster: Cluster, log?: number): string {
-  return clusterDigest(cluster, log).slice(0, 16);
+export function shortDigest(cluster: Cluster): string {
+  return clusterDigest(cluster).slice(0, 16);
 }
 
 function identity(value: unknown): unknown {

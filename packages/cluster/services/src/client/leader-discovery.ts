@@ -20,7 +20,6 @@ export interface DiscoveryTiming {
 
 /** A member that has reported its status. */
 export interface ConnectedMember {
-  readonly address: string;
   readonly connection: MemberConnection;
   readonly status: ServiceStatus;
   /** Higher is preferred: 2 for the leader, 1 for a member that knows the leader, 0 for one that cannot serve requests now. */
@@ -205,7 +204,7 @@ export async function connectToMember(
   signal.removeEventListener('abort', abort);
   if (status !== undefined) {
     const error = clusterError(status, options, `${channel.node} at ${address}`);
-    if (error === undefined) return { address, connection, status, rank: rankOf(status) };
+    if (error === undefined) return { connection, status, rank: rankOf(status) };
     void connection.close();
     throw error;
   }

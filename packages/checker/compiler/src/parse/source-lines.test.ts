@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { loadSpec } from '../../test/support.js';
 import type { Definition, Module } from '../index.js';
-import { type Bullet, bulletsOf, linesOf } from './syntax.js';
+import { linesOf } from './syntax.js';
 
 async function definition(name: string): Promise<{ module: Module; parsed: Definition }> {
   const module = (await loadSpec('Paxos')).get('Paxos') as Module;
   const parsed = module.units.find((unit) => unit.type === 'definition' && unit.name === name);
   return { module, parsed: parsed as Definition };
 }
-
-const outline = (bullets: readonly Bullet[], indent = ''): string[] =>
-  bullets.flatMap(({ bullet, span, items }) => [
-    `${indent}${span.line} ${bullet} ${span.text.split('\n')[0]}`,
-    ...outline(items, `${indent}  `),
-  ]);
 
 describe('a definition in the Paxos module', () => {
   it('has its source lines', async () => {
@@ -26,18 +20,6 @@ describe('a definition in the Paxos module', () => {
       text: '         /\\ m.bal > maxBal[a]',
       code: '         /\\ m.bal > maxBal[a]',
     });
-  });
-
-  it('has its bulleted lists', async () => {
-    const { parsed } = await definition('Phase1b');
-    expect(outline(bulletsOf(parsed.body))).toEqual([
-      '81 /\\ \\E m \\in msgs :',
-      '  82 /\\ m.type = "1a"',
-      '  83 /\\ m.bal > maxBal[a]',
-      "  84 /\\ maxBal' = [maxBal EXCEPT ![a] = m.bal]",
-      '  85 /\\ Send([type |-> "1b", acc |-> a, bal |-> m.bal,',
-      '87 /\\ UNCHANGED <<maxVBal, maxVal>>',
-    ]);
   });
 
   it('has lines with and without comments', async () => {
