@@ -1,24 +1,11 @@
 // `lint:types` checks this file.
-import {
-  type Adapter,
-  type assertConforms,
-  type EquivalenceOptions,
-  type Model,
-  type NativeAdapter,
-} from '@synod/conformance';
-import type { assertDriven, driven } from '@synod/conformance/fast-check';
+import { type assertConforms, type EquivalenceOptions, type Model } from '@synod/conformance';
 import { expectTypeOf, it } from 'vitest';
 import type { ScheduleOptions } from '../../../schedules/dist/index.js';
 import type { CheckModelOptions } from '../../explorer/dist/index.js';
 import type { Lock } from './lock/lock-types.js';
 
-it('gives Parameters the adapters that receive the trace format', () => {
-  type Released = Adapter<Lock> | NativeAdapter<Lock>;
-  expectTypeOf<Parameters<typeof assertDriven<Lock>>[1]>().toEqualTypeOf<Released>();
-  expectTypeOf<Parameters<typeof driven<Lock>>[1]>().toEqualTypeOf<Released>();
-});
-
-it('gives the other adapters their contextual types', () => {
+it('gives adapters their contextual types', () => {
   expectTypeOf((assert: typeof assertConforms, model: Model<Lock>) => [
     assert(model, { reset() {}, step: (_, { c }) => c === 'bob', observe: () => ({}), snapshot: () => 0 }),
     assert(model, {

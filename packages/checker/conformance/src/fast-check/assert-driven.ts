@@ -13,7 +13,7 @@ import {
   uncoveredTransitions,
   waiveExcludedSteps,
 } from '@synod/model-testing/drive/internal';
-import type { Adapter, DriveFailure, DriveOptions, NativeAdapter } from '@synod/model-testing/internal';
+import type { DriveFailure, DriveOptions } from '@synod/model-testing/internal';
 import {
   type AnyVocabulary,
   type AssertionFailure,
@@ -61,12 +61,6 @@ export function assertDriven<
 >(
   model: Model<V> | FileReference,
   adapter: AnyAdapter<V, State, Event>,
-  options?: AssertDrivenOptions<V>,
-): Promise<void>;
-/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
-export function assertDriven<V extends Vocabulary = AnyVocabulary>(
-  model: Model<V> | FileReference,
-  adapter: Adapter<V> | NativeAdapter<V>,
   options?: AssertDrivenOptions<V>,
 ): Promise<void>;
 export async function assertDriven<V extends Vocabulary>(
@@ -203,12 +197,6 @@ export function driven<
 >(
   model: Model<V>,
   adapter: AnyAdapter<V, State, Event>,
-  options?: DrivenOptions,
-): fc.Property<[ModelBehaviour<V>]>;
-/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
-export function driven<V extends Vocabulary = AnyVocabulary>(
-  model: Model<V>,
-  adapter: Adapter<V> | NativeAdapter<V>,
   options?: DrivenOptions,
 ): fc.Property<[ModelBehaviour<V>]>;
 export function driven<V extends Vocabulary>(
