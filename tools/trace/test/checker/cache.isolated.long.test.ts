@@ -58,7 +58,7 @@ it.each(Object.entries(commands))('uses cached data unless --fresh is given: %s'
     for (const file of cacheFiles()) {
       const data = deserialize(readFileSync(file).subarray(32)) as { graph?: object; values?: object };
       if (data.graph !== undefined) data.graph = { ...data.graph, initial: [], labels: [] };
-      else if ('packed' in data) data.values = { ...data.values, code: 'throw new Error("kept")' };
+      else if (data.values !== undefined) data.values = { ...data.values, code: 'throw new Error("kept")' };
       const bytes = serialize(data);
       writeFileSync(file, Buffer.concat([createHash('sha256').update(bytes).digest(), bytes]));
     }
