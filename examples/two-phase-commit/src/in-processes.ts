@@ -53,12 +53,12 @@ function coordinatorProcess({ participants, rules, out }: Options): void {
   });
   server.listen(0, '127.0.0.1', () => {
     process.send?.((server.address() as AddressInfo).port);
-    process.disconnect();
+    process.disconnect?.();
   });
 }
 
 function participantProcess(name: string, port: number, { unable, rules, out }: Options): void {
-  process.disconnect();
+  process.disconnect?.();
   const tracer = processTracer(join(out, `${name}.ndjson`), name);
   const socket = connect(port, '127.0.0.1');
   const canCommit = (): boolean => !unable.includes(name);

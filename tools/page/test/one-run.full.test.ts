@@ -314,12 +314,14 @@ function testReports(visit: Visit): void {
 
   it('refuses a file that is not Unicode, whose values it could confuse', async () => {
     const page = await visit('');
-    await page.evaluate(() => {
+    const bytes = [...Buffer.from(noQuorum.replaceAll('red', 'réd'), 'latin1')];
+    await page.evaluate((content) => {
       const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([new Uint8Array([0x22, 0xe9, 0x22])], 'latin.ndjson'));
+      dataTransfer.items.add(new File([new Uint8Array(content)], 'latin.ndjson'));
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
-    });
-    await expectText(page, 'latin.ndjson:1');
+    }, bytes);
+    await expectText(page, 'latin.ndjson:2');
+    await expectText(page, 'not valid UTF-8');
   });
 
   it("shows the specification and the run of a trace's report", async () => {

@@ -37,15 +37,15 @@ const otherTrace = traceOfLines({ trace: 1, spec: 'Other' }, [{ action: 'Flip' }
 const { spec, name, space, graph, guards, warnings } = model;
 const built: Model = { spec, name, space, graph, guards, warnings };
 
-describe.each(['checkHeader', 'admit'] as const)('the header check, under the name %s', (field) => {
+describe('the header check', () => {
   it('is a member of a model that Synod opens', () => {
-    expect(() => model[field]?.(otherTrace)).toThrow('the trace is for Other');
+    expect(() => model.checkHeader?.(otherTrace)).toThrow('the trace is for Other');
   });
 
   it.each([
-    ['a copy', { ...model, [field]: reject }],
-    ['a model built from its parts', { ...built, [field]: reject }],
-    ['a prototype', Object.create({ ...model, [field]: reject }) as Model],
+    ['a copy', { ...model, checkHeader: reject }],
+    ['a model built from its parts', { ...built, checkHeader: reject }],
+    ['a prototype', Object.create({ ...model, checkHeader: reject }) as Model],
   ])('can be set in %s', (_, custom) => {
     expect(reportTrace(trace, custom, ['run']).reason).toContain('rejected by the copy');
     expect(() => checkTrace(trace, custom, ['run'])).toThrow('rejected by the copy');
@@ -53,24 +53,13 @@ describe.each(['checkHeader', 'admit'] as const)('the header check, under the na
 
   it('can be removed in a copy', () => {
     expect(reportTrace(otherTrace, { ...model }, ['run']).verdict).toBe('could not tell');
-    expect(reportTrace(otherTrace, { ...model, [field]: undefined }, ['run']).verdict).toBe('conforms');
+    expect(reportTrace(otherTrace, { ...model, checkHeader: undefined }, ['run']).verdict).toBe('conforms');
   });
 });
 
-it.each(['onDemand', 'searched'] as const)(
-  'the on-demand state space can be replaced under the name %s',
-  (field) => {
-    const stuck = { space: { ...space, steps: () => [] }, guards: undefined };
-    expect(model[field]?.space.initial).toHaveLength(1);
-    expect(reportTrace(trace, { ...model, [field]: stuck }, ['run']).verdict).toBe('diverges');
-    expect(reportTrace(trace, { ...built, [field]: stuck }, ['run']).verdict).toBe('diverges');
-  },
-);
-
-it('a report lists skipped lines under both names', () => {
-  const lines = [{ file: 'run', count: 1, lines: [2], reason: 'not JSON' }];
-  expect(reportTrace({ ...trace, leftOut: lines }, model, ['run'])).toMatchObject({
-    skippedLines: lines,
-    leftOut: lines,
-  });
+it('the on-demand state space can be replaced', () => {
+  const onDemand = { space: { ...space, steps: () => [] }, guards: undefined };
+  expect(model.onDemand?.space.initial).toHaveLength(1);
+  expect(reportTrace(trace, { ...model, onDemand }, ['run']).verdict).toBe('diverges');
+  expect(reportTrace(trace, { ...built, onDemand }, ['run']).verdict).toBe('diverges');
 });

@@ -65,12 +65,12 @@ describe('in a copy of the repository', () => {
   }
 
   it.each([
-    ['specs/Paxos.tla', 'course page setup trace'],
-    ['specs/study/study.json', 'course page setup trace'],
-    ['packages/course/exercises/consensus.ts', 'course page setup trace'],
-    ['docs/learn/README.md', 'course page setup trace'],
-    ['traces/executions/paxos-forgotten-promise.ndjson', 'page setup trace'],
-    ['tools/page/conjunct-descriptions.json', 'page setup trace'],
+    ['specs/Paxos.tla', 'commands course mutants page setup trace trials'],
+    ['specs/study/study.json', 'commands course mutants page setup trace trials'],
+    ['packages/course/exercises/consensus.ts', 'commands course mutants page setup trace trials'],
+    ['docs/learn/README.md', 'commands course mutants page setup trace trials'],
+    ['traces/executions/paxos-forgotten-promise.ndjson', 'commands mutants page setup trace trials'],
+    ['tools/page/conjunct-descriptions.json', 'commands mutants page setup trace trials'],
     ['packages/paxos/src/Phase2b.ts', /\bpage paxos\b.* trace\b/],
     ['packages/checker/compiler/library/Bags.tla', /\bcompiler\b.* page\b.* trace\b/],
     ['tsconfig.base.json', /\boptions\b.* tla\b/],

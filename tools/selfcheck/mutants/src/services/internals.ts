@@ -11,6 +11,7 @@ export const internalFiles = [
   'server/service.js',
   'client/member-connection.js',
   'client/quorum-read.js',
+  'client/session.js',
   'store/client/connect.js',
 ] as const;
 
