@@ -78,7 +78,7 @@ it('pnpm turbo run build runs an uncached task', async () => {
 it.each([
   [`vitest run ${testFile}`, '.'],
   ['--filter @synod/bench test', '.'],
-  ['vitest run answer', user],
+  ['vitest run --root ../../.. answer', user],
   ['turbo run test', '.'],
   [`vitest related --run ${source}`, '.'],
 ])('pnpm %s, in %s, builds once and sees an edit in another package', async (command, cwd) => {
