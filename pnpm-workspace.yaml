@@ -3,8 +3,6 @@ packages:
   - packages/{checker,cluster,shared}/*
   - tools/*
   - tools/{selfcheck,dev}/*
-# An installation from git uses the pnpm that the user has. The bootstrap fetches the pinned one itself.
-pmOnFail: ignore
 # The bootstrap installs what is missing. Otherwise each of Turborepo's tasks might start an installation.
 verifyDepsBeforeRun: false
 # These work without their install scripts.

@@ -15,7 +15,7 @@ const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), '
 const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
 const url = `git+${pathToFileURL(root).href}#${commit}`;
 const guide = readFileSync(join(root, 'docs/start/install.md'), 'utf8');
-const allowBuilds = String(/^allowBuilds:\n.*\n/m.exec(guide)).replace(/git\+https:.*#COMMIT/, url);
+const allowBuilds = String(/^allowBuilds:\n[^`]*/m.exec(guide)).replace(/git\+https:.*#COMMIT/, url);
 
 const methods: [string, (tarball: string) => string[], Record<string, string>][] = [
   ['pnpm-tarball', (tarball) => npmExec(packageManager, 'add', tarball), {}],
