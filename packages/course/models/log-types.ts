@@ -7,7 +7,9 @@ export type Slot = number;
 
 /** A client that sends a command again uses the same id. */
 export type Command =
-  { type: 'add'; id: string; amount: number } | { type: 'reset'; id: string } | { type: 'noop' };
+  | { type: 'add'; id: string; amount: number }
+  | { type: 'reset'; id: string }
+  | { type: 'noop' };
 
 /** A command with its place in the log. */
 export type Entry = { slot: Slot; command: Command };
