@@ -47,7 +47,7 @@ describe('the slot window, compared with the compiled ReplicatedLog.tla for thre
   beforeAll(async () => {
     const opened = await openEngine({
       spec: join(root, 'specs/ReplicatedLog.tla'),
-      config: join(root, 'packages/monitors/test/replicated-log/ReplicatedLogThree.cfg'),
+      cfg: join(root, 'packages/monitors/test/replicated-log/ReplicatedLogThree.cfg'),
     });
     space = specSpace(opened);
   });

@@ -9,7 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 const script = `
 import { closeSync, openSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nodeDisk as disk } from '../../src/storage/node-disk.js';
+import { nodeDisk as disk } from '../../dist/storage/node-disk.js';
 const dir = process.argv[1];
 const file = dir + '/file';
 const operations = {
