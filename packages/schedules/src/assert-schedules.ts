@@ -80,7 +80,7 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const { search, sample } = result;
   const { schedules, setup } = search;
 
-  const conclusion = checklistOf(result, options).conclude({ deny: options.deny });
+  const conclusion = checklistOf(result, options).conclude(options);
   if (conclusion.verdict === 'inconclusive')
     throw new InputError('inconclusive', `${name}: ${inconclusiveText(conclusion, search)}`);
   if (conclusion.verdict === 'violated') {

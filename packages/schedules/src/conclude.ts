@@ -1,4 +1,4 @@
-import { type Check, type Checklist, type Waiver, waivers } from '@synod/checklist/internal';
+import { type Check, type Checklist, type Remark, reasonFor } from '@synod/checklist/internal';
 import { thousands } from '@synod/tla/internal';
 import { shorten } from '@synod/trace-validation/internal';
 import type { ScheduleOptions } from './options.js';
@@ -45,7 +45,7 @@ function waiveUnexplored(
   const { setup, validator, unfinishedStalls } = search;
   const { clockRead, randomDraw, cryptoDraw, timerBound, lateTimers, retainsState, caughtFailures } =
     setup.doubts;
-  const skip = (name: string, waiver: Waiver, reason?: string): void =>
+  const skip = (name: string, waiver: Remark, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
   if (replay !== undefined) skip('the other schedules', 'not-reproduced');
   else if (sample !== undefined) skip('the other schedules', 'simulation', sampleText(search, sample));
@@ -66,7 +66,7 @@ function waiveUnexplored(
     skip(
       'the later timers',
       'timer-bound',
-      `${waivers['timer-bound']} ("${timerBound}" is ${setup.bounds[timerBound]})`,
+      `${reasonFor('timer-bound')} ("${timerBound}" is ${setup.bounds[timerBound]})`,
     );
   if (unfinishedStalls !== undefined)
     skip(
@@ -89,7 +89,7 @@ function waiveUnexplored(
 
 /** What the scenario itself has kept the search from finding. */
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
-  const skip = (name: string, waiver: Waiver, reason?: string): void =>
+  const skip = (name: string, waiver: Remark, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
   const { atomicAwaits, joins } = review.observer;
   const places = atomicAwaits.map((place) => place.replace(' at ', ''));
@@ -100,7 +100,7 @@ function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
     skip(
       `the failed assertion${place} (${text})`,
       'caught-assertion',
-      `${waivers['caught-assertion']}; if it is expected, throw an ordinary Error. { replay: '${token}' } runs that schedule`,
+      `${reasonFor('caught-assertion')}; if it is expected, throw an ordinary Error. { replay: '${token}' } runs that schedule`,
     );
   if (setup.doubts.promptReply !== undefined)
     skip(`the late replies to "${setup.doubts.promptReply}"`, 'ordered-replies');

@@ -1,4 +1,4 @@
-import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds } from '@synod/checklist/internal';
 import { type FileReference, type ModelOptions, modelOptionKinds } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
 import type { Rules } from './run/plan.js';
@@ -20,7 +20,7 @@ export interface ScheduleBounds {
 }
 
 /** Options for `assertSchedules`. */
-export interface ScheduleOptions extends DenyOption, ModelOptions, Partial<ScheduleBounds> {
+export interface ScheduleOptions extends RemarkOptions, ModelOptions, Partial<ScheduleBounds> {
   /** Whether to log the action `Idle`, if the specification has it, whenever the program waits. Default: true. */
   readonly idle?: boolean | undefined;
   /** For `Paxos`, `ObservedPaxos` and `ObservedRaft`: the constants of a trace's header, such as `Acceptor` or `Voters`. */
@@ -49,7 +49,7 @@ function integerUpTo(max: number): readonly [string, (value: unknown) => boolean
 }
 
 const optionKinds: OptionKinds<ScheduleOptions> = {
-  deny: denyKind,
+  ...remarkOptionKinds,
   ...modelOptionKinds,
   idle: 'boolean',
   constants: ['a plain object', (value) => Object.prototype.toString.call(value) === '[object Object]'],

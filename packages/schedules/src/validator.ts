@@ -1,4 +1,4 @@
-import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Check, Checklist, Remark } from '@synod/checklist/internal';
 import type { NativeEvent } from '@synod/state-space/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { EventTable, LoggedEvent } from './events.js';
@@ -33,7 +33,7 @@ export interface Validator {
   traceText(events: readonly LoggedEvent[]): string;
 }
 
-export function waive(checklist: Checklist, check: Check, waiver: Waiver, reason?: string): void {
+export function waive(checklist: Checklist, check: Check, waiver: Remark, reason?: string): void {
   checklist.add(check);
-  checklist.waive(check, waiver, reason);
+  checklist.remark(check, waiver, reason);
 }

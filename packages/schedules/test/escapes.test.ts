@@ -11,7 +11,7 @@ import * as timerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { MessageChannel, Worker } from 'node:worker_threads';
 import { createGzip, gzip, gzipSync } from 'node:zlib';
-import type { Waiver } from '@synod/checklist/internal';
+import type { Remark } from '@synod/checklist/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ScheduleContext, ScheduleScenario } from '../src/index.js';
 import { check, outcome, silenceWarnings, steps, waiversOf } from './steps.js';
@@ -120,7 +120,7 @@ it('allows a console that forwards its output with real I/O', async () => {
   expect(await outcome(check(() => [console.log('a'), stat('.', () => undefined)]))).toMatch(located);
 });
 
-it.each<[string, ScheduleScenario, Waiver]>([
+it.each<[string, ScheduleScenario, Remark]>([
   ['Math.random', ({ pause }) => pause(`${Math.random()}`), 'random-values'],
   ['a UUID', () => randomUUID(), 'random-values'],
   ['random bytes', () => randomBytes(4), 'random-values'],

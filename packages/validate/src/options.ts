@@ -1,4 +1,4 @@
-import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds } from '@synod/checklist/internal';
 import { oneOf } from '@synod/state-space/internal';
 import {
   type FileReference,
@@ -13,7 +13,7 @@ import type { Shard } from './result.js';
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 /** The options of `validateTraces`. Most have the meaning of the `synod validate` option of the same name. */
-export interface ValidateTracesOptions extends DenyOption, ModelOptions {
+export interface ValidateTracesOptions extends RemarkOptions, ModelOptions {
   /** The TLA+ module to compile, or the module that `graph` was exported from. */
   readonly spec?: FileReference | undefined;
   /** The module's cfg file. Default: the file of the same name beside it. */
@@ -82,7 +82,7 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   shard: ['{ index, count } with integers 1 <= index <= count', isShard],
   exclude: 'paths',
   strict: 'boolean',
-  deny: denyKind,
+  ...remarkOptionKinds,
   invariants: 'boolean',
   suggestHidden: 'boolean',
   shrink: 'boolean',

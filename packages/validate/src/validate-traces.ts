@@ -1,4 +1,4 @@
-import { type Conclusion, denyWaivers } from '@synod/checklist/internal';
+import { type Conclusion, settle } from '@synod/checklist/internal';
 import { openProject } from '@synod/models/internal';
 import { segmentName } from '@synod/monitors/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
@@ -98,7 +98,7 @@ export async function concludeTraces(
     options.strict === true,
     found.shard,
   );
-  return { ...found, executions, conclusion: denyWaivers(conclusion, options) };
+  return { ...found, executions, conclusion: settle(conclusion, options) };
 }
 
 function isPath(path: unknown): boolean {

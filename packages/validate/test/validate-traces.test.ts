@@ -42,7 +42,7 @@ it('lists the files of a directory that it skips, and does not pass with them if
   expect(await validateTraces([dir])).toMatchObject({
     verdict: 'conforms',
     skippedFiles: [{ file: notes }],
-    unchecked: expect.arrayContaining([expect.objectContaining({ name: notes, waiver: 'not-strict' })]),
+    unchecked: expect.arrayContaining([expect.objectContaining({ name: notes, waiver: 'skipped-lines' })]),
   });
   expect((await validateTraces([dir], { strict: true })).verdict).toBe('could not tell');
   expect((await validateTraces([dir], { strict: true, exclude: [notes] })).verdict).toBe('conforms');

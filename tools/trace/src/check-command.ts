@@ -8,8 +8,8 @@ import { findOption } from './terminal/arguments.js';
 import {
   type CommandDefinition,
   defineCheckingCommand,
-  denyHelp,
   hasTag,
+  remarkHelp,
 } from './terminal/define-command.js';
 
 const bundledHelp = `--json               print the result as JSON
@@ -18,7 +18,7 @@ const bundledHelp = `--json               print the result as JSON
 --fresh              for bundled models: ignore cached results and check everything again`;
 
 export const isForBundledModels = (option: Option | undefined): boolean =>
-  `${bundledHelp}\n${denyHelp}`.split('\n').some((line) => line.startsWith(`${option?.long} `));
+  `${bundledHelp}\n${remarkHelp}`.split('\n').some((line) => line.startsWith(`${option?.long} `));
 
 function optionsOf(add: CommandDefinition): readonly Option[] {
   const command = new Command();

@@ -547,7 +547,7 @@ it('reports a skipped file as a JUnit error if its waiver is denied', () =>
     writeFiles(dir, { file: 'traces/notes.txt' });
     renameSync(join(dir, 'run.ndjson'), join(dir, 'traces/run.ndjson'));
     writeFileSync(join(dir, 'traces/other.json'), '{"name":"not a trace"}');
-    const args = ['validate', 'traces', ...spec, '--deny', 'not-strict', '--junit', 'report.xml'];
+    const args = ['validate', 'traces', ...spec, '--deny', 'skipped-lines', '--junit', 'report.xml'];
     expect((await synod(args, { cwd: dir })).status).toBe(2);
     expect(readFileSync(join(dir, 'report.xml'), 'utf8')).toMatch(/"skipped files".*\s*<error/);
   }));

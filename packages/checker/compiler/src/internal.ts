@@ -7,7 +7,7 @@
 export { isSkipWarning } from './builtins/skipping.js';
 export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
 export { findIgnoredInput } from './checklist/ignored-input.js';
-export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
+export { allowancesIn, checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered, newEngine } from './compile.js';
 export { findConditions } from './conditions/find.js';
 export { createJudge, type Judgement } from './conditions/judge.js';

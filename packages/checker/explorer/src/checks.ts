@@ -4,8 +4,8 @@ import {
   type Conclusion,
   type Evidence,
   type Check as ListedCheck,
-  type Waiver,
-  waivers,
+  type Remark,
+  reasonFor,
 } from '@synod/checklist/internal';
 import { checklistFor, innermostConjuncts, isPureLiveness } from '@synod/compiler/internal';
 import { conditionsResult } from './conditions.js';
@@ -22,7 +22,7 @@ export interface Decision extends Pick<ResultDetails, 'passed' | 'unchecked'> {
 }
 
 /** Without a waiver, an incomplete check makes the run inconclusive. */
-type Incomplete = Pick<IncompleteCheck, 'status' | 'reason'> & { readonly waiver?: Waiver };
+type Incomplete = Pick<IncompleteCheck, 'status' | 'reason'> & { readonly waiver?: Remark };
 
 type Outcome =
   | { readonly status: 'passed'; readonly examined: number; readonly unit?: Evidence['unit'] }
@@ -96,7 +96,7 @@ function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job):
       name: `the behaviours that leave the constraints, for property ${name}`,
     } as const;
     checklist.add(check);
-    checklist.waive(
+    checklist.remark(
       check,
       'constraint',
       'only fair behaviours within the constraints are checked; write the property as []P or [][A]_v, or remove the fairness',
@@ -109,7 +109,7 @@ function waiveUnmatchedRecords(checklist: Checklist, { logs }: PhaseResults): vo
   if (logs?.records.total === 0) {
     const empty = { kind: 'trace', name: 'the log' } as const;
     checklist.add(empty);
-    checklist.waive(empty, 'unmatched-records', 'it has no records: check its file, and any filter on it');
+    checklist.remark(empty, 'unmatched-records', 'it has no records: check its file, and any filter on it');
   }
   if (logs?.mismatch === undefined) return;
   const { log, index, file, line } = logs.mismatch.record;
@@ -118,10 +118,10 @@ function waiveUnmatchedRecords(checklist: Checklist, { logs }: PhaseResults): vo
   const [cause] = innermostConjuncts(logs.mismatch.conjuncts);
   const why = cause === undefined ? '' : ` (false: ${cause.text} at ${cause.place.file}:${cause.place.line})`;
   checklist.add(check);
-  checklist.waive(
+  checklist.remark(
     check,
     'unmatched-records',
-    `no step matches ${place}${why}, and ${waivers['unmatched-records']}`,
+    `no step matches ${place}${why}, and ${reasonFor('unmatched-records')}`,
   );
 }
 
@@ -159,13 +159,13 @@ function record(
     else {
       const { status, reason, waiver } = outcome;
       if (waiver === undefined) checklist.leaveUndecided(check, reason);
-      else checklist.waive(check, waiver, reason);
+      else checklist.remark(check, waiver, reason);
       if (isPublic(check)) incomplete.push({ ...check, status, reason });
     }
   }
   for (const doubt of doubts) {
     checklist.add(doubt);
-    checklist.waive(doubt, doubt.waiver, doubt.reason);
+    checklist.remark(doubt, doubt.waiver, doubt.reason);
   }
   const conclusion = checklist.conclude({ isInterrupted, deny: request.options.deny });
   const unchecked = ['partial', 'undecided', 'skipped'].flatMap((status) =>
@@ -239,9 +239,9 @@ function inAllStates(job: Job, results: PhaseResults): Outcome {
   const noStates = noStatesReason(job, results);
   if (noStates !== undefined)
     return ending.type === 'walked' ? partial(noStates) : { ...partial(noStates), waiver: 'no-states' };
-  if (ending.type === 'walked') return { ...partial(waivers.simulation), waiver: 'simulation' };
+  if (ending.type === 'walked') return { ...partial(reasonFor('simulation')), waiver: 'simulation' };
   if (ending.type !== 'complete') return partial('not all states were explored');
-  if (left > 0) return { ...partial(waivers.exit), waiver: 'exit' };
+  if (left > 0) return { ...partial(reasonFor('exit')), waiver: 'exit' };
   // A module without variables is evaluated once, without a state.
   return { status: 'passed', examined: job.model.engine.variables.length === 0 ? 1 : distinct };
 }

@@ -1,5 +1,5 @@
 // Lists the reasons why a search without a violation shows less than it seems to.
-import type { Waiver } from '@synod/checklist/internal';
+import type { Remark } from '@synod/checklist/internal';
 import {
   asymmetricConstant,
   describeFormula,
@@ -132,7 +132,7 @@ function withoutWitness(probe: Probe, scope: string): Doubt {
 
 export function unsoundReductions({ model: { lowered }, config, deadline }: Job): readonly Doubt[] {
   const doubts: Doubt[] = [];
-  const add = (name: string, waiver: Waiver, reason: string): void => {
+  const add = (name: string, waiver: Remark, reason: string): void => {
     doubts.push({ kind: 'search', name, waiver, reason });
   };
   if (lowered.symmetry !== undefined) {

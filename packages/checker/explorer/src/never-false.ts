@@ -12,6 +12,6 @@ export function neverFalseInvariants({ model: { lowered } }: Job, known: readonl
     if (comparison === undefined) return [];
     const reason = `it is true in every state, reachable or not, because ${describeFormula(comparison)} compares a value with itself`;
     // The invariant itself has passed.
-    return [{ kind: 'invariant', name: `the claim of ${name}`, waiver: 'never-false', reason }];
+    return [{ kind: 'invariant', name: `the claim of ${name}`, waiver: 'cannot-fail', reason }];
   });
 }

@@ -1,10 +1,10 @@
-import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds } from '@synod/checklist/internal';
 import { type SpecificationOptions, specificationOptionKinds, timeoutKind } from '@synod/compiler/internal';
 import type { OptionKinds, OptionRule } from '@synod/options/internal';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
 
 /** The options of `checkModel`. Unknown options are rejected. */
-export interface CheckModelOptions extends DenyOption, SpecificationOptions {
+export interface CheckModelOptions extends RemarkOptions, SpecificationOptions {
   /** The cfg file, as a path or a `file:` URL. Default: `NAME.cfg` next to `NAME.tla`. */
   readonly cfg?: string | URL | undefined;
   /** Directories or jar files to search for modules that are not next to the specification. */
@@ -155,7 +155,7 @@ const duration: OptionRule = [
 
 const kinds: OptionKinds<CheckModelOptions> = {
   ...specificationOptionKinds,
-  deny: denyKind,
+  ...remarkOptionKinds,
   check: 'object',
   invariants: 'strings',
   checkDeadlock: boolean,

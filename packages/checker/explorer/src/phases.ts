@@ -1,4 +1,4 @@
-import type { Check, Waiver } from '@synod/checklist/internal';
+import type { Check, Remark } from '@synod/checklist/internal';
 import type { Conjunct, PathState } from '@synod/compiler';
 import type { Ending } from '@synod/compiler/explore/internal';
 import { type Judgements, judgeConditions } from './conditions.js';
@@ -11,7 +11,7 @@ import type { UnmatchedLine } from './trace.js';
 
 /** A waiver for a check of the model, or for a part of the run that is listed only if it is in doubt. */
 export interface Doubt extends Check {
-  readonly waiver: Waiver;
+  readonly waiver: Remark;
   readonly reason: string;
 }
 

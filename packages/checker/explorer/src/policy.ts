@@ -16,5 +16,5 @@ export const explorePolicy: Policy = {
   symmetry: 'apply',
   view: 'apply',
   alias: 'apply',
-  periodic: { waive: 'not-applied' },
+  periodic: { remark: 'not-applied' },
 };

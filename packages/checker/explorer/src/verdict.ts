@@ -3,9 +3,9 @@ import {
   type Checklist,
   type Conclusion,
   describeCheck,
+  type Remark,
   type Unchecked,
   uncheckedLines,
-  type Waiver,
 } from '@synod/checklist/internal';
 import { formatError } from '@synod/tla';
 import { thousands } from '@synod/tla/internal';
@@ -89,13 +89,13 @@ async function resultOf(
 }
 
 /** With these waivers the checks hold as the model states them, although that may not be what its author meant. */
-const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
+const caveats: ReadonlySet<Remark | undefined> = new Set<Remark>([
   'unreached-premise',
   'no-abstract-step',
   'initial-states-only',
   'cannot-fail',
   'constant-condition',
-  'never-false',
+  'cannot-fail',
   'never-enabled',
   'unused-action',
   'untested-condition',

@@ -10,15 +10,15 @@ const graphPolicy: Policy = {
   next: 'apply',
   constraints: 'apply',
   actionConstraints: 'apply',
-  invariants: { waive: 'needs-search' },
-  properties: { waive: 'needs-search' },
-  postconditions: { waive: 'needs-search' },
-  possible: { waive: 'needs-search' },
-  checkDeadlock: { waive: 'needs-search' },
+  invariants: { remark: 'needs-search' },
+  properties: { remark: 'needs-search' },
+  postconditions: { remark: 'needs-search' },
+  possible: { remark: 'needs-search' },
+  checkDeadlock: { remark: 'needs-search' },
   symmetry: 'reject',
   view: 'reject',
-  alias: { waive: 'not-applied' },
-  periodic: { waive: 'not-applied' },
+  alias: { remark: 'not-applied' },
+  periodic: { remark: 'not-applied' },
 };
 
 export const coveragePolicy: Policy = graphPolicy;
@@ -28,8 +28,8 @@ export const drivePolicy: Policy = graphPolicy;
 /** A replay follows one behaviour, so it needs no graph, and works with the cfg file that gave the counterexample. */
 export const replayPolicy: Policy = {
   ...graphPolicy,
-  symmetry: { waive: 'not-applied' },
-  view: { waive: 'not-applied' },
+  symmetry: { remark: 'not-applied' },
+  view: { remark: 'not-applied' },
 };
 
 /** Names the constraints that bound a state graph, such as `CONSTRAINT Bound`. Empty if none is known. */
@@ -43,5 +43,5 @@ export function waiveExcludedSteps(checklist: Checklist, space: StateSpace): voi
   if (constraints === '') return;
   const check = { kind: 'transitions', name: `the steps beyond ${constraints}` } as const;
   checklist.add(check);
-  checklist.waive(check, 'constraint');
+  checklist.remark(check, 'constraint');
 }

@@ -3,7 +3,7 @@ import type { Policy } from '@synod/compiler/internal';
 import type { Diagnosis } from './diagnose.js';
 
 const leftToExplore = {
-  waive: 'needs-search',
+  remark: 'needs-search',
   reason: 'prove checks theorems; "synod explore" checks the entries of a cfg file',
 } as const;
 
@@ -23,10 +23,10 @@ export const provePolicy: Policy = {
   postconditions: leftToExplore,
   possible: leftToExplore,
   checkDeadlock: leftToExplore,
-  symmetry: { waive: 'not-applied' },
-  view: { waive: 'not-applied' },
-  alias: { waive: 'not-applied' },
-  periodic: { waive: 'not-applied' },
+  symmetry: { remark: 'not-applied' },
+  view: { remark: 'not-applied' },
+  alias: { remark: 'not-applied' },
+  periodic: { remark: 'not-applied' },
 };
 
 /** The check for a whole theorem. Modules often use the same names, such as `Invariance`. */
@@ -39,6 +39,6 @@ export const theoremCheck = (module: string, name: string): Check => ({
 export function recordOutcome(checklist: Checklist, check: Check, { outcome, reason }: Diagnosis): void {
   if (outcome === 'proved') checklist.pass(check, { unit: 'proofs', count: 1 });
   else if (outcome === 'failed') checklist.fail(check);
-  else if (outcome === 'not attempted') checklist.waive(check, 'liveness');
+  else if (outcome === 'not attempted') checklist.remark(check, 'liveness');
   else checklist.leaveUndecided(check, reason ?? 'not proved');
 }

@@ -1,4 +1,4 @@
-import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds } from '@synod/checklist/internal';
 import { type SpecificationOptions, specificationOptionKinds } from '@synod/compiler/internal';
 import type { OptionKinds } from '@synod/options/internal';
 import { InputError } from '@synod/tla';
@@ -6,7 +6,7 @@ import { checkOptions, checkRequired } from '@synod/tla/internal';
 import type { TheoremResult } from './result.js';
 
 /** The options of `prove`. Unknown options are rejected. */
-export interface ProveOptions extends DenyOption, SpecificationOptions {
+export interface ProveOptions extends RemarkOptions, SpecificationOptions {
   /** Proves these invariants of the specification, in this order, instead of the module's theorems. */
   readonly invariants?: readonly string[] | undefined;
   /** The specification that `invariants` refers to. Default: `Spec`, or else the first definition whose name ends in `Spec`, or else `Init` and `Next`. */
@@ -54,7 +54,7 @@ const optionKinds: OptionKinds<ProveOptions> = {
   ],
   infer: 'boolean',
   ...specificationOptionKinds,
-  deny: denyKind,
+  ...remarkOptionKinds,
   rounds: ['an integer from 1 to 5', (value) => [1, 2, 3, 4, 5].includes(value as number)],
   record: 'boolean',
   timeoutMs: [

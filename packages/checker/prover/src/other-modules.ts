@@ -22,7 +22,7 @@ export function listImportedTheorems(checklist: Checklist, { theory }: Source): 
         : `theorem${names.length > 1 ? 's' : ''} ${names.join(', ')}`;
     const check = { kind: 'theorem', name: `the ${which} of ${module}` } as const;
     checklist.add(check);
-    checklist.waive(check, 'other-module');
+    checklist.remark(check, 'other-module');
   }
 }
 
@@ -76,7 +76,11 @@ export async function checkInstanceAssumptions(
       const finding = outcome === 'failed' ? 'does not follow' : 'could not be proved';
       const reason = `it ${finding} from the assumptions of ${source.root}. Correct the substitution, or add an ASSUME`;
       checklist.add(check);
-      checklist.waive(check, outcome === 'failed' ? 'instance-assumption' : 'unevaluated-assumption', reason);
+      checklist.remark(
+        check,
+        outcome === 'failed' ? 'instance-assumption' : 'unevaluated-assumption',
+        reason,
+      );
     }
   }
 }

@@ -71,7 +71,7 @@ export async function proveTheorem(
   recordOutcome(checklist, whole, worst);
   if (worst.outcome === 'proved' && claims.every((claim) => isStatePredicate(session.source.theory, claim))) {
     const reason = `${claims.map(({ span }) => describeSpan(span)).join(', ')} is a state predicate, so it was proved only in the initial states. Put [] before it to prove an invariant`;
-    checklist.waive(whole, 'initial-states-only', reason);
+    checklist.remark(whole, 'initial-states-only', reason);
   }
   const skipped = claims.filter(({ kind }) => kind === 'liveness');
   const inferred = results.flatMap((result) => result.inferred ?? []);
@@ -176,7 +176,7 @@ function crossChecked(
   const check: Check = { kind: 'search', name: `the cross-check of ${name}` };
   checklist.add(check);
   if (result.kind === 'held') checklist.pass(check, { unit: 'states', count: result.states });
-  else checklist.waive(check, 'no-instance', result.reason);
+  else checklist.remark(check, 'no-instance', result.reason);
   return attempt;
 }
 

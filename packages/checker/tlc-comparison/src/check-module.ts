@@ -23,7 +23,7 @@ export async function checkModule(
   decideComparison(checklist, { states: graph.size, invariants: [], refinements: [], divergences });
   const transcription = { kind: 'comparison', name: 'the TypeScript code' } as const;
   checklist.add(transcription);
-  checklist.waive(transcription, 'no-transcription');
+  checklist.remark(transcription, 'no-transcription');
   return {
     conclusion: checklist.conclude(),
     sides: ['expected', 'compiled'],

@@ -18,14 +18,14 @@ export const checkPolicy: Policy = {
   invariants: 'check',
   properties: 'check',
   checkDeadlock: 'check',
-  postconditions: { waive: 'needs-search' },
-  possible: { waive: 'needs-search' },
+  postconditions: { remark: 'needs-search' },
+  possible: { remark: 'needs-search' },
   constraints: 'apply',
   actionConstraints: 'apply',
   symmetry: 'reject',
   view: 'reject',
-  alias: { waive: 'not-applied' },
-  periodic: { waive: 'not-applied' },
+  alias: { remark: 'not-applied' },
+  periodic: { remark: 'not-applied' },
 };
 
 const names = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
@@ -91,10 +91,10 @@ export function exploredChecklist(
   for (const check of checklist.pending('invariant'))
     if (invariants.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
   for (const check of checklist.pending('property')) {
-    if (statePredicates.includes(check.name)) checklist.waive(check, 'initial-states-only');
+    if (statePredicates.includes(check.name)) checklist.remark(check, 'initial-states-only');
     else if (!temporal.includes(check.name)) {
       if (properties.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
-    } else if (except.includes(check.name)) checklist.waive(check, 'option', excepted);
+    } else if (except.includes(check.name)) checklist.remark(check, 'option', excepted);
     else decideTemporal(checklist, check, tlc, waivesLiveness);
   }
   for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
@@ -102,7 +102,11 @@ export function exploredChecklist(
     else if (tlc !== undefined) checklist.fail(check);
     // A specification that terminates can be transcribed correctly, and most cfg files leave this check on.
     else
-      checklist.waive(check, 'not-enforced', 'the module can deadlock, which does not affect the comparison');
+      checklist.remark(
+        check,
+        'not-enforced',
+        'the module can deadlock, which does not affect the comparison',
+      );
   }
   return checklist;
 }
@@ -126,7 +130,7 @@ function decideInstance(
       );
   } else if (request.isOptional !== true) checklist.leaveUndecided(check, error);
   else
-    checklist.waive(
+    checklist.remark(
       check,
       'not-in-module',
       `checked only against the abstract specification in TypeScript: ${error}`,
@@ -142,8 +146,8 @@ function passRefinement(
 ): void {
   const check = { kind: 'refinement', name } as const;
   checklist.add(check);
-  if (listsOnlyStates) checklist.waive(check, 'not-applied', 'the model has no transitions');
-  else if (abstractSteps === 0) checklist.waive(check, 'no-abstract-step');
+  if (listsOnlyStates) checklist.remark(check, 'not-applied', 'the model has no transitions');
+  else if (abstractSteps === 0) checklist.remark(check, 'no-abstract-step');
   else checklist.pass(check, { unit: 'abstract steps', count: abstractSteps });
 }
 
@@ -157,9 +161,9 @@ function decideTemporal(
 ): void {
   if (tlc === undefined && !waivesLiveness) checklist.leaveUndecided(check, wholeBehaviours);
   else if (tlc?.verifiedProperties === undefined)
-    checklist.waive(check, 'needs-search', `${wholeBehaviours} ("synod explore" checks it)`);
+    checklist.remark(check, 'needs-search', `${wholeBehaviours} ("synod explore" checks it)`);
   else if (tlc.verifiedProperties.includes(check.name))
-    checklist.waive(
+    checklist.remark(
       check,
       'left-to-tlc',
       'applies to whole behaviours; TLC verified it when it exported the graph',

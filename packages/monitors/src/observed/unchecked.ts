@@ -24,16 +24,20 @@ export function uncheckedProperties({
     checklist.add(check);
     return check;
   };
-  if (guess !== undefined) checklist.waive(listed('the log after a restart'), 'ambiguous-restart', guess);
+  if (guess !== undefined) checklist.remark(listed('the log after a restart'), 'ambiguous-restart', guess);
   if (committedCount === 0)
-    checklist.waive(listed('the rules on committed entries'), 'nothing-to-check', 'no line commits an entry');
+    checklist.remark(
+      listed('the rules on committed entries'),
+      'nothing-to-check',
+      'no line commits an entry',
+    );
   for (const [name, evidence, lack] of optionalProperties)
-    if (situations.count(evidence) === 0) checklist.waive(listed(name), 'not-recorded', lack);
+    if (situations.count(evidence) === 0) checklist.remark(listed(name), 'not-recorded', lack);
   if (situations.count('a read') > 0) {
     if (isRealTime !== true || situations.count('a read of unknown order') > 0)
-      checklist.waive(listed('the freshness of reads across servers'), 'unordered-reads');
+      checklist.remark(listed('the freshness of reads across servers'), 'unordered-reads');
     if (situations.count('a read after a write') === 0)
-      checklist.waive(
+      checklist.remark(
         listed('the freshness of reads'),
         'nothing-to-check',
         'no read starts after an acknowledged write',

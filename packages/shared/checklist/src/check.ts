@@ -1,4 +1,4 @@
-import type { Waiver } from './waivers.js';
+import type { Remark } from './remarks.js';
 
 /** What a check is about. */
 export type CheckKind =
@@ -36,10 +36,12 @@ export interface Check {
 export interface Unchecked extends Check {
   /** An `undecided` check makes the run inconclusive. A `waived` one does not. */
   readonly status: 'undecided' | 'waived';
-  /** Present if the check was waived. */
-  readonly waiver?: Waiver;
-  /** Present if the check is undecided only because the option `deny` names its waiver. */
-  readonly deniedWaiver?: Waiver;
+  /** The name of the doubt or the warning. A waived check without one is outside the scope of the run. */
+  readonly waiver?: Remark;
+  /** For a waived doubt: the allowance that accepts it. */
+  readonly allowedBy?: string;
+  /** The same name, if the option `deny` rejects it. */
+  readonly deniedWaiver?: Remark;
   /** A human-readable explanation. Its wording may change. */
   readonly reason: string;
 }

@@ -1,7 +1,7 @@
+import { type Allowance, applyRemarkOptions, type RemarkOptions } from './allowances.js';
 import type { Check, Unchecked } from './check.js';
-import { applyDeny, type DenyOption } from './deny.js';
 import type { Evidence } from './evidence.js';
-import { type Waiver, waivers } from './waivers.js';
+import { type Remark, remarkOn } from './remarks.js';
 
 declare const brand: unique symbol;
 
@@ -18,7 +18,17 @@ export interface Conclusion {
 
 type Outcome = { readonly status: 'passed' | 'violated' } | Omit<Unchecked, keyof Check>;
 
-const severity = { passed: 0, waived: 1, undecided: 2, violated: 3 } as const;
+const remarkSeverity = 1;
+
+/** A doubt ranks with the other remarks, because an allowance must not lift what is undecided for another reason. */
+function severityOf(outcome: Outcome): number {
+  return 'waiver' in outcome
+    ? remarkSeverity
+    : { passed: 0, waived: remarkSeverity, undecided: 2, violated: 3 }[outcome.status];
+}
+
+const labelOf = (outcome: Outcome): string =>
+  'waiver' in outcome ? `${outcome.waiver} ${outcome.status} ${outcome.allowedBy}` : '';
 
 const notReached: Outcome = { status: 'undecided', reason: 'the run ended before this was decided' };
 
@@ -26,13 +36,17 @@ const idOf = ({ kind, name }: Check): string => `${kind} ${name}`;
 
 /**
  * The checks of a run. Each starts undecided, so one that the caller forgets makes the run inconclusive. If a check gets
- * several outcomes, such as one per trace, the first of the most severe ones stands. Each of its waivers is kept, so that
- * one cannot hide another that the user denies.
+ * several outcomes, such as one per trace, the first of the most severe ones stands. Each of its doubts and warnings is kept,
+ * so that one cannot hide another.
  */
 export class Checklist {
   readonly #entries = new Map<string, { readonly check: Check; outcomes: readonly Outcome[] }>();
 
-  constructor(checks: readonly Check[] = []) {
+  /** The allowances of the model's cfg file. They hold for this list, and not for one that includes it. */
+  readonly allowed: readonly Allowance[];
+
+  constructor(checks: readonly Check[] = [], allowed: readonly Allowance[] = []) {
+    this.allowed = allowed;
     for (const check of checks) this.add(check);
   }
 
@@ -62,7 +76,7 @@ export class Checklist {
         ? `only ${count.toLocaleString('en')} of ${total.toLocaleString('en')} ${unit}`
         : 'nothing was examined';
     if (count > 0 && shortfall !== undefined)
-      this.waive(check, shortfall.waiver, `${reason}: ${shortfall.cause}`);
+      this.remark(check, shortfall.remark, `${reason}: ${shortfall.cause}`);
     else this.leaveUndecided(check, reason);
   }
 
@@ -70,9 +84,17 @@ export class Checklist {
     this.#record(check, { status: 'violated' });
   }
 
-  /** Lets the run pass without a check. */
-  waive(check: Check, waiver: Waiver, reason: string = waivers[waiver]): void {
-    this.#record(check, { status: 'waived', waiver, reason });
+  /** Lists a check with a doubt, a warning or a limit of its scope. */
+  remark(check: Check, remark: Remark, reason?: string): void {
+    this.addUnchecked([remarkOn(check, remark, reason)]);
+  }
+
+  /** Lists checks that a part of the run left open, with their outcomes. */
+  addUnchecked(unchecked: readonly Unchecked[]): void {
+    for (const { kind, name, ...outcome } of unchecked) {
+      this.add({ kind, name });
+      this.#record({ kind, name }, outcome);
+    }
   }
 
   /** Records why a check could not be decided. */
@@ -88,7 +110,7 @@ export class Checklist {
     };
     for (const check of passed) add(check, { status: 'passed' });
     for (const check of violated) add(check, { status: 'violated' });
-    for (const { kind, name, ...outcome } of unchecked) add({ kind, name }, outcome);
+    this.addUnchecked(unchecked);
     // A part with an empty list must not disappear among the others.
     if (verdict === 'inconclusive' && unchecked.length === 0)
       add({ kind: 'search', name: part }, { status: 'undecided', reason: 'there was nothing to check' });
@@ -97,12 +119,14 @@ export class Checklist {
   /** Violated if a check failed; otherwise inconclusive if one is undecided or the list is empty; otherwise passed. */
   conclude({
     isInterrupted = false,
+    allow = [],
     deny,
-  }: DenyOption & { readonly isInterrupted?: boolean } = {}): Conclusion {
+  }: RemarkOptions & { readonly isInterrupted?: boolean } = {}): Conclusion {
+    const options = { allow: [...this.allowed, ...allow], deny };
     const [passed, violated, unchecked]: [Check[], Check[], Unchecked[]] = [[], [], []];
     for (const { check, outcomes } of this.#entries.values()) {
       for (const outcome of outcomes.length > 0 ? outcomes : [notReached]) {
-        if ('reason' in outcome) unchecked.push(applyDeny({ ...check, ...outcome }, deny));
+        if ('reason' in outcome) unchecked.push(applyRemarkOptions({ ...check, ...outcome }, options));
         else (outcome.status === 'passed' ? passed : violated).push(check);
       }
     }
@@ -122,18 +146,36 @@ export class Checklist {
     const entry = this.#entries.get(idOf(check));
     if (entry === undefined) throw new Error(`${idOf(check)} is not on the checklist`);
     const [first] = entry.outcomes;
-    if (first === undefined || severity[outcome.status] > severity[first.status]) entry.outcomes = [outcome];
-    else if (first.status === 'waived' && outcome.status === 'waived') {
-      const isListed = entry.outcomes.some((other) => 'waiver' in other && other.waiver === outcome.waiver);
+    const severity = severityOf(outcome);
+    if (first === undefined || severity > severityOf(first)) entry.outcomes = [outcome];
+    else if (severity === remarkSeverity && severityOf(first) === remarkSeverity) {
+      const isListed = entry.outcomes.some((other) => labelOf(other) === labelOf(outcome));
       if (!isListed) entry.outcomes = [...entry.outcomes, outcome];
     }
   }
 }
 
-/** Applies the option `deny` to a run that was concluded without it. */
-export function denyWaivers(conclusion: Conclusion, { deny }: DenyOption): Conclusion {
-  if (deny === undefined) return conclusion;
+/**
+ * The verdict of a whole command or library call: applies its options, and warns about each allowance that no part needs.
+ *
+ * @param judged the allowances to warn about, by default those of the options
+ */
+export function settle(
+  conclusion: Conclusion,
+  { allow, deny }: RemarkOptions,
+  judged: readonly Allowance[] = allow ?? [],
+): Conclusion {
   const checklist = new Checklist();
   checklist.include(conclusion, 'the run');
-  return checklist.conclude({ isInterrupted: conclusion.isInterrupted, deny });
+  const options = { isInterrupted: conclusion.isInterrupted, allow, deny };
+  const settled = checklist.conclude(options);
+  // A run that stopped early has not looked for every doubt.
+  if (settled.verdict === 'violated' || settled.unchecked.some((check) => severityOf(check) > remarkSeverity))
+    return settled;
+  const needed = new Set(
+    settled.unchecked.flatMap(({ allowedBy, deniedWaiver }) => allowedBy ?? deniedWaiver),
+  );
+  for (const allowance of new Set(judged).difference(needed))
+    checklist.remark({ kind: 'cfg', name: `allow ${allowance}` }, 'unused-allowance');
+  return checklist.conclude(options);
 }

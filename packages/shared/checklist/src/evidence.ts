@@ -1,5 +1,5 @@
 import type { CheckKind } from './check.js';
-import type { Waiver } from './waivers.js';
+import type { Remark } from './remarks.js';
 
 interface Units extends Record<CheckKind, string> {
   assumption: 'evaluations';
@@ -33,6 +33,6 @@ export interface Evidence<Kind extends CheckKind = CheckKind> {
   readonly count: number;
   /** How many the input has, if it defines that. The checklist lists a count that falls short of it. */
   readonly total?: number;
-  /** The waiver for such a shortfall, and its cause. Without it, a shortfall leaves the check undecided. */
-  readonly shortfall?: { readonly waiver: Waiver; readonly cause: string };
+  /** The remark for such a shortfall, and its cause. Without it, a shortfall leaves the check undecided. */
+  readonly shortfall?: { readonly remark: Remark; readonly cause: string };
 }

@@ -4,10 +4,12 @@
  * @packageDocumentation
  */
 
+export * from './allowances.js';
 export * from './check.js';
 export * from './checklist.js';
-export * from './deny.js';
+export * from './doubts.js';
 export * from './evidence.js';
+export * from './remarks.js';
 export { type FileSpan, findSeparateFiles } from './separate-files.js';
 export * from './text.js';
-export * from './waivers.js';
+export * from './warnings.js';

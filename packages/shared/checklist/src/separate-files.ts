@@ -1,5 +1,6 @@
 // Recognises the logs of one run's processes among files that were checked as a run each.
 import type { Unchecked } from './check.js';
+import { remarkOn } from './remarks.js';
 
 /** Who wrote a file, and when. */
 export interface FileSpan {
@@ -15,18 +16,18 @@ export interface FileSpan {
 export function findSeparateFiles(
   spans: readonly FileSpan[],
   remedy: string,
-): { readonly file: string; readonly check: Required<Omit<Unchecked, 'deniedWaiver'>> } | undefined {
+): { readonly file: string; readonly check: Unchecked } | undefined {
   // Independent runs of one program use the same process names again.
   for (const group of [spans, ...byDirectory(spans)].filter(haveDistinctProcesses)) {
     const [first, second] = overlappingPair(group) ?? [];
     if (first === undefined || second === undefined) continue;
     // A file with several processes may well be a whole run, of a test that ran in parallel with unique names.
-    const waiver = group.every(({ processes }) => processes.size === 1)
+    const warning = group.every(({ processes }) => processes.size === 1)
       ? 'separate-files'
       : 'unordered-processes';
     const name = `the order between ${first.file} and ${second.file}`;
     const reason = `they hold different processes and overlap in time, but were checked separately. If they belong to one run, ${remedy}`;
-    return { file: first.file, check: { kind: 'comparison', name, status: 'waived', waiver, reason } };
+    return { file: first.file, check: remarkOn({ kind: 'comparison', name }, warning, reason) };
   }
   return undefined;
 }

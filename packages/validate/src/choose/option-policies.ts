@@ -23,6 +23,7 @@ const everyEngine = {
   shard: 'apply',
   exclude: 'apply',
   strict: 'apply',
+  allow: 'apply',
   deny: 'apply',
   timeoutMs: 'apply',
   follow: 'apply',

@@ -14,23 +14,19 @@ export function concludeReports(
   const checklist = new Checklist();
   for (const report of reports) {
     recordTrace(checklist, report, events);
-    for (const check of uncheckedOf(report)) {
-      checklist.add(check);
-      if (check.waiver === undefined) checklist.leaveUndecided(check, check.reason);
-      else checklist.waive(check, check.waiver, check.reason);
-    }
+    checklist.addUnchecked(uncheckedOf(report));
   }
   const othersCount = shard === undefined ? 0 : shard.total - shard.selected;
   if (othersCount > 0) {
     const check = { kind: 'trace', name: 'the other files' } as const;
     checklist.add(check);
-    checklist.waive(check, 'other-shards');
+    checklist.remark(check, 'other-shards');
   }
   for (const { file, reason } of skipped) {
     const check = { kind: 'trace', name: file } as const;
     checklist.add(check);
     if (strict || reports.length + othersCount === 0) checklist.leaveUndecided(check, reason);
-    else checklist.waive(check, 'not-strict', reason);
+    else checklist.remark(check, 'skipped-lines', reason);
   }
   return checklist.conclude();
 }

@@ -144,7 +144,7 @@ function tornLines({ leftOut = [] }: Trace): readonly (typeof untriedPasses)[] {
   const [first, ...others] = leftOut.filter(({ fragment }) => fragment !== undefined);
   if (first === undefined) return [];
   const name = `the torn line ${first.file}:${first.lines[0]}${others.length > 0 ? ` and ${others.length} more` : ''}`;
-  return [{ name, waiver: 'not-strict', reason: 'skipped, and the rest of the run conforms' }];
+  return [{ name, waiver: 'skipped-lines', reason: 'skipped, and the rest of the run conforms' }];
 }
 
 const auditWork = 20_000;

@@ -1,4 +1,4 @@
-import { Checklist, type Unchecked, type Waiver } from '@synod/checklist/internal';
+import { Checklist, type Remark, type Unchecked } from '@synod/checklist/internal';
 import { type History, highest, isBelow } from './history.js';
 import { placeText, sentence } from './line-text.js';
 import { type Action, isAcceptorLine, isSlotLine, type Line } from './lines.js';
@@ -19,10 +19,10 @@ export function uncheckedProperties(
   const { constants, actions, silentAcceptors, unlisted, reports } = history.run;
   const { lanes } = merged;
   const checklist = new Checklist();
-  const list = (name: string, waiver: Waiver, reason?: string): void => {
+  const list = (name: string, waiver: Remark, reason?: string): void => {
     const check = { kind: 'comparison', name } as const;
     checklist.add(check);
-    checklist.waive(check, waiver, reason);
+    checklist.remark(check, waiver, reason);
   };
   const lacks = (action: Action): boolean => !actions.has(action);
   if (lacks('Decide')) list('the decisions', 'nothing-to-check', 'no Decide lines');

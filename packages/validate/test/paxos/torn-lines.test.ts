@@ -110,7 +110,7 @@ test('a run with a torn line passes with a warning, unless that is denied or the
   const report = await check(restarted(decide));
   expect(report).toMatchObject({ verdict: 'conforms', matched: 7 });
   expect(report.warnings.join()).toMatch(/b\.ndjson:4.*restart.*newline/);
-  expect(await check(restarted(decide), { deny: ['not-strict'] })).toMatchObject({
+  expect(await check(restarted(decide), { deny: ['skipped-lines'] })).toMatchObject({
     verdict: 'could not tell',
   });
   expect(await check(restarted(decide.replace('x', 'y')))).toMatchObject({ verdict: 'diverges' });

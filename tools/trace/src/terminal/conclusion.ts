@@ -6,11 +6,17 @@ export function exitCodeOf({ verdict, isInterrupted }: Conclusion): 0 | 1 | 2 | 
   return ({ passed: 0, violated: 1, inconclusive: isInterrupted ? 130 : 2 } as const)[verdict];
 }
 
-/** Ends a checking command: names the waivers that `--deny` has rejected, and returns the exit code. */
+/** Ends a checking command: names the remarks that kept it from passing, and returns the exit code. */
 export function finishCheck(conclusion: Conclusion): number {
-  const denied = new Set(conclusion.unchecked.flatMap(({ deniedWaiver }) => deniedWaiver ?? []));
-  if (conclusion.verdict === 'inconclusive' && denied.size > 0)
-    console.error(`synod: inconclusive: --deny does not allow ${[...denied].join(', ')}`);
+  const open = conclusion.unchecked.filter(({ status }) => status === 'undecided');
+  const denied = new Set(open.flatMap(({ deniedWaiver }) => deniedWaiver ?? []));
+  const doubts = new Set(open.flatMap(({ waiver }) => waiver ?? [])).difference(denied);
+  if (conclusion.verdict !== 'inconclusive') return exitCodeOf(conclusion);
+  if (denied.size > 0) console.error(`synod: inconclusive: --deny does not allow ${[...denied].join(', ')}`);
+  if (doubts.size > 0)
+    console.error(
+      `synod: inconclusive: remove the cause, or accept it with --allow ${[...doubts].join(',')}`,
+    );
   return exitCodeOf(conclusion);
 }
 

@@ -1,4 +1,4 @@
-import { type Conclusion, type DenyList, isDenyList, waivers } from '@synod/checklist/internal';
+import { type Conclusion, doubts, isAllowance, isDeniable, warnings } from '@synod/checklist/internal';
 import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { finishCheck } from './conclusion.js';
@@ -68,8 +68,8 @@ export function defineCommand(
   };
 }
 
-export const denyHelp =
-  '--deny <waivers>  exit with 2 if a check is waived for one of these comma-separated reasons: vacuous, suspicious, all (which omits the suspicious ones), or the name of a waiver in the manual';
+export const remarkHelp = `--allow <doubts>  accept these comma-separated doubts, which otherwise give exit code 2; 'NAME CHECK' accepts one for a single check
+--deny <warnings>  exit with 2 for these comma-separated warnings, or with "suspicious" for any warning`;
 
 /** Defines a command that gives a verdict. Its handler cannot choose an exit code: that follows from the conclusion. */
 export function defineCheckingCommand(
@@ -79,7 +79,7 @@ export function defineCheckingCommand(
   prepare?: (command: Command) => Command,
 ): CommandDefinition {
   return defineCommand(
-    `${help.trim()}\n${denyHelp}`,
+    `${help.trim()}\n${remarkHelp}`,
     async (...args) => finishCheck(await handler(...args)),
     overrides,
     prepare,
@@ -96,7 +96,8 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   'i/n': parseShard,
   actions: parseList,
   constants: parseList,
-  waivers: (text, previous = []) => [...(previous as DenyList), ...parseWaivers(text)],
+  doubts: (text, previous = []) => [...(previous as readonly string[]), ...parseAllowances(text)],
+  warnings: (text, previous = []) => [...(previous as readonly string[]), ...parseDenials(text)],
   // A comma between parentheses separates parameters.
   events: (text, previous = []) => [...(previous as readonly string[]), ...text.split(/,(?![^(]*\))/)],
   'name=value': (text, previous = []) => [...(previous as readonly string[]), text],
@@ -153,11 +154,17 @@ function parseList(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());
 }
 
-function parseWaivers(text: string): DenyList {
+function parseAllowances(text: string): readonly string[] {
+  const allowances = parseList(text).map((allowance) => allowance.replaceAll(/\s+/g, ' '));
+  if (allowances.every(isAllowance)) return allowances;
+  throw new InvalidArgumentError(`Expected any of ${Object.keys(doubts).toSorted().join(', ')}.`);
+}
+
+function parseDenials(text: string): readonly string[] {
   const names = parseList(text);
-  if (isDenyList(names)) return names;
+  if (names.every(isDeniable)) return names;
   throw new InvalidArgumentError(
-    `Expected vacuous, suspicious, all, or any of ${Object.keys(waivers).toSorted().join(', ')}.`,
+    `Expected suspicious, or any of ${Object.keys(warnings).toSorted().join(', ')}. A doubt gives exit code 2 without this option.`,
   );
 }
 

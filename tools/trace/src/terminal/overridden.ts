@@ -1,7 +1,7 @@
 // What a command line names, but its command does not check: files that are left out, and overridden options. Scripts
 // override an option by repeating it, so the last value wins.
 import { resolve } from 'node:path';
-import { Checklist, type Conclusion, type DenyOption } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type RemarkOptions } from '@synod/checklist/internal';
 import type { GivenOption } from './arguments.js';
 
 const selectingOptions = new Set(
@@ -39,7 +39,7 @@ export function findOverrides(options: readonly GivenOption[]): readonly Overrid
 /** Adds the overridden options and the files that are left out to a command's conclusion. */
 export function withOverridden(
   conclusion: Conclusion,
-  { overridden = [], leftOut = [], deny }: OverriddenOption & DenyOption,
+  { overridden = [], leftOut = [], deny }: OverriddenOption & RemarkOptions,
 ): Conclusion {
   if (overridden.length + leftOut.length === 0) return conclusion;
   const checklist = new Checklist();
@@ -47,11 +47,11 @@ export function withOverridden(
   for (const { dropped, by } of overridden) {
     const check = { kind: 'cfg', name: dropped } as const;
     checklist.add(check);
-    checklist.waive(check, 'overridden-option', `overridden by ${by}`);
+    checklist.remark(check, 'overridden-option', `overridden by ${by}`);
   }
   for (const { name, reason } of leftOut) {
     checklist.add({ kind: 'cfg', name });
-    checklist.waive({ kind: 'cfg', name }, 'left-out', reason);
+    checklist.remark({ kind: 'cfg', name }, 'left-out', reason);
   }
   return checklist.conclude({ isInterrupted: conclusion.isInterrupted, deny });
 }

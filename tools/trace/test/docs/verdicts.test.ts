@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suspiciousWaivers, vacuousWaivers, waivers } from '@synod/checklist/internal';
+import { reasonFor, suspiciousWaivers, vacuousWaivers } from '@synod/checklist/internal';
 import { checkPolicy, coveragePolicy, drivePolicy, validatePolicy } from '@synod/conformance/internal';
 import { explorePolicy } from '@synod/explorer/internal';
 import { provePolicy } from '@synod/prover/internal';
@@ -12,7 +12,7 @@ import { root } from '../synod.js';
 const page = readFileSync(join(root, 'docs/reference/verdicts.md'), 'utf8');
 
 it('generates the page of waivers from their comments (update it with vitest -u)', async () => {
-  const source = readFileSync(join(root, 'packages/shared/checklist/src/waivers.ts'), 'utf8');
+  const source = readFileSync(join(root, 'packages/shared/checklist/src/reasonFor('ts')'), 'utf8');
   const comments = new Map(
     Array.from(source.matchAll(/^ {2}\/\*\*(.*?)\*\/\n {2}'?([a-z-]+)/gms), ([, comment = '', name = '']) => [
       name,
@@ -49,7 +49,7 @@ it('generates the page of waivers from their comments (update it with vitest -u)
   ];
   const text = [
     '# Waivers',
-    '<!-- Generated from packages/shared/checklist/src/waivers.ts by tools/trace/test/docs/verdicts.test.ts. -->',
+    '<!-- Generated from packages/shared/checklist/src/reasonFor('ts') by tools/trace/test/docs/verdicts.test.ts. -->',
     'A run can pass although one of its checks was not made. It then prints a `not checked` line, whose reason has a name: its *waiver*.\nThis page lists every waiver. To see the names for your run, add `--json`, and read `unchecked`.\n[`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
     'For `synod check`, see `explore` if you check a model, and `validate` if you check traces.\nIn the column "Used by", `check` means the [comparison of the bundled models with TLC](verification.md).',
     ...Object.entries({ vacuous: vacuousWaivers, suspicious: suspiciousWaivers }).map(
@@ -58,7 +58,7 @@ it('generates the page of waivers from their comments (update it with vitest -u)
     ),
     ...sections,
   ];
-  await expect(`${text.join('\n\n')}\n`).toMatchFileSnapshot(join(root, 'docs/reference/waivers.md'));
+  await expect(`${text.join('\n\n')}\n`).toMatchFileSnapshot(join(root, 'docs/reference/reasonFor('md')'));
 });
 
 it('has the policy of each front end', () => {

@@ -1,5 +1,5 @@
 // Finds what the files of a model ask for, but TLC silently ignores. Each finding is a waiver, so the exit code stays TLC's.
-import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Check, Checklist, Remark } from '@synod/checklist/internal';
 import { type Config, InputError, modelValue } from '@synod/tla';
 import { findAlgorithm } from '../parse/pluscal.js';
 import { assumptionsIn, link } from '../resolve/link.js';
@@ -10,7 +10,7 @@ import type { Scope } from '../resolve/scope.js';
 import { assumptionEvaluator, instanceAssumptionName } from './assumptions.js';
 
 interface Finding extends Check {
-  readonly waiver: Waiver;
+  readonly waiver: Remark;
   readonly reason?: string;
 }
 
@@ -28,7 +28,7 @@ export function listIgnoredInput(checklist: Checklist, modules: Modules, root: s
   for (const { waiver, reason, ...check } of findIgnoredInput(modules, root, config)) {
     if (enforced.has(check.name)) continue;
     checklist.add(check);
-    checklist.waive(check, waiver, reason);
+    checklist.remark(check, waiver, reason);
   }
 }
 

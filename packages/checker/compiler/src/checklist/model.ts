@@ -1,4 +1,11 @@
-import { type Check, Checklist, type Waiver } from '@synod/checklist/internal';
+import {
+  type Allowance,
+  type Check,
+  Checklist,
+  doubts,
+  isAllowance,
+  type Remark,
+} from '@synod/checklist/internal';
 import { type Config, InputError } from '@synod/tla';
 import { type ConfigSection, sectionEntries, sectionKeyword } from '@synod/tla/internal';
 import type { Modules } from '../resolve/load-modules.js';
@@ -13,9 +20,9 @@ const checkKinds = {
   checkDeadlock: 'deadlock',
 } as const;
 
-/** Lists the section's entries as not checked. `reason` replaces the waiver's default explanation. */
-interface Waive {
-  readonly waive: Waiver;
+/** Lists the section's entries as not checked. `reason` replaces the remark's default explanation. */
+interface Unlisted {
+  readonly remark: Remark;
   readonly reason?: string;
 }
 
@@ -25,13 +32,15 @@ interface Waive {
  *
  * - `check`: each entry is listed as undecided, and the front end must decide it.
  * - `apply`: the section defines the model or shapes the search, and the front end honours it.
+ * - `ignore`: the section asks for no check, and cannot change this front end's verdict.
  * - `reject`: the front end cannot honour it, so it is an error.
  */
 export type Policy = {
   readonly [Section in ConfigSection]:
     | (Section extends keyof typeof checkKinds | 'possible' ? 'check' : 'apply')
     | 'reject'
-    | Waive;
+    | 'ignore'
+    | Unlisted;
 };
 
 /** The parts of a model that determine its checks. */
@@ -41,8 +50,17 @@ export interface ModelChecks {
   readonly root?: string | undefined;
   /** The cfg file as the user wrote it, including the checks that options disable. */
   readonly config: Config | undefined;
-  /** Every ASSUME. No policy can waive one. */
+  /** Every ASSUME. No policy can skip one. */
   readonly assumptions: readonly { readonly name: string }[];
+}
+
+/** @throws InputError `directive` if the cfg file allows something that is no doubt */
+export function allowancesIn(config: Config | undefined): readonly Allowance[] {
+  return (config?.allow ?? []).map(({ value, place }) => {
+    if (isAllowance(value)) return value;
+    const message = `Cannot allow "${value}". The doubts are ${Object.keys(doubts).toSorted().join(', ')}.`;
+    throw new InputError('directive', message, place);
+  });
 }
 
 /**
@@ -52,18 +70,21 @@ export interface ModelChecks {
  * @throws InputError if the cfg file has a section that the policy rejects. The code is its keyword in lower case.
  */
 export function checklistFor({ modules, root, config, assumptions }: ModelChecks, policy: Policy): Checklist {
-  const checklist = new Checklist(assumptions.map(({ name }) => ({ kind: 'assumption', name })));
+  const checklist = new Checklist(
+    assumptions.map(({ name }) => ({ kind: 'assumption', name })),
+    allowancesIn(config),
+  );
   listTranslations(checklist, modules);
   if (config === undefined) return checklist;
   if (root !== undefined) listIgnoredInput(checklist, modules, root, config);
   for (const [name, assignment] of Object.entries(config.overridden ?? {})) {
     const check = { kind: 'cfg', name: `the original value of ${name}` } as const;
     checklist.add(check);
-    checklist.waive(check, 'option', `overridden by --constant ${assignment}`);
+    checklist.remark(check, 'option', `overridden by --constant ${assignment}`);
   }
   for (const section of Object.keys(policy) as ConfigSection[]) {
     const treatment = policy[section];
-    if (treatment === 'apply') continue;
+    if (treatment === 'apply' || treatment === 'ignore') continue;
     const keyword = sectionKeyword(section);
     // The deadlock check is a default of the search. Nobody expects it elsewhere, unless the cfg file asks for it.
     if (section === 'checkDeadlock' && treatment !== 'check' && !config.places.has(keyword)) continue;
@@ -75,7 +96,7 @@ export function checklistFor({ modules, root, config, assumptions }: ModelChecks
       const kind = (checkKinds as Partial<Record<ConfigSection, Check['kind']>>)[section];
       const check: Check = kind === undefined ? { kind: 'cfg', name: `${keyword} ${name}` } : { kind, name };
       checklist.add(check);
-      if (treatment !== 'check') checklist.waive(check, treatment.waive, treatment.reason);
+      if (treatment !== 'check') checklist.remark(check, treatment.remark, treatment.reason);
     }
   }
   return checklist;

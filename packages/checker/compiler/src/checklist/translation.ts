@@ -11,8 +11,8 @@ export function listTranslations(checklist: Checklist, modules: Modules): void {
     checklist.add(check);
     if (status.type === 'current' || status.type === 'translated')
       checklist.pass(check, { unit: 'algorithms', count: 1 });
-    else if (status.type === 'not-compared') checklist.waive(check, 'no-translator', status.reason);
-    else if (status.type === 'differs') checklist.waive(check, 'translation-differs', status.reason);
+    else if (status.type === 'not-compared') checklist.remark(check, 'no-translator', status.reason);
+    else if (status.type === 'differs') checklist.remark(check, 'translation-differs', status.reason);
     else checklist.leaveUndecided(check, status.reason);
   }
 }

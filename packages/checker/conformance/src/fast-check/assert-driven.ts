@@ -1,4 +1,4 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import {
   type AnyAdapter,
   type AnyState,
@@ -161,7 +161,7 @@ async function formatRunFailure<V extends Vocabulary>(
 }
 
 /** Options for `driven`. */
-export interface DrivenOptions extends DenyOption, BehaviourConstraints {
+export interface DrivenOptions extends RemarkOptions, BehaviourConstraints {
   /** Whether to check, in each state reached, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
   /**
@@ -209,8 +209,8 @@ export function driven<V extends Vocabulary>(
     const checklist = modelChecklist(model, drivePolicy);
     waiveExcludedSteps(checklist, model.space);
     checklist.add(uncoveredTransitions);
-    checklist.waive(uncoveredTransitions, 'simulation');
-    const conclusion = checklist.conclude({ deny: options.deny });
+    checklist.remark(uncoveredTransitions, 'simulation');
+    const conclusion = checklist.conclude(options);
     assertDecided(conclusion);
     printUnchecked(conclusion.unchecked, model.name);
     return new Driver(model, adapter, driveOptions(options));

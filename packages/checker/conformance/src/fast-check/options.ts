@@ -1,4 +1,4 @@
-import { denyKind } from '@synod/checklist/internal';
+import { remarkOptionKinds } from '@synod/checklist/internal';
 import { oneOf } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
@@ -37,7 +37,7 @@ const kinds = {
   size: oneOf(sizes),
   strict: 'boolean',
   hiddenVariables: 'strings',
-  deny: denyKind,
+  ...remarkOptionKinds,
   refusals: 'boolean',
   ...runnerKinds,
 };

@@ -5,7 +5,7 @@
  */
 
 import { createRequire } from 'node:module';
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import type { Thresholds } from '@synod/model-testing/internal';
 import type { Specification } from '@synod/spec';
 import type { Model, Vocabulary } from '@synod/state-space/internal';
@@ -33,7 +33,7 @@ export interface ConformanceMatchers {
    * Asserts that all traces in an array conform, and that they cover the given percentages of the model. A step counts
    * as covered only if a trace definitely took it. Synchronous.
    */
-  toCover(model: Model<Vocabulary>, thresholds: Thresholds & DenyOption): void;
+  toCover(model: Model<Vocabulary>, thresholds: Thresholds & RemarkOptions): void;
   /**
    * Asserts that a TypeScript specification is equivalent to a TLA+ module. The cfg file defaults to NAME.cfg next to
    * NAME.tla. The module's path is relative to the working directory or to the test file. Must be awaited.

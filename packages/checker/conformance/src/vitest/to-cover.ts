@@ -1,4 +1,4 @@
-import { type DenyOption, denyKind, uncheckedLines } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds, uncheckedLines } from '@synod/checklist/internal';
 import {
   assertDecided,
   type CoverageCount,
@@ -34,10 +34,10 @@ import { assertModel, type TraceInput, validateInput, withLocation } from './tra
 export function toCover(
   received: readonly TraceInput[],
   model: Model<Vocabulary>,
-  thresholds: Thresholds & DenyOption,
+  thresholds: Thresholds & RemarkOptions,
 ): MatcherResult {
   assertModel(model, 'toCover');
-  checkOptions(thresholds, { ...thresholdKinds, deny: denyKind }, 'toCover');
+  checkOptions(thresholds, { ...thresholdKinds, ...remarkOptionKinds }, 'toCover');
   assertCoverArguments(received, thresholds);
   const report = withLocation(() => measureCoverage(received, model));
   const { conclusion, missed } = withLocation(() => concludeCoverage(model.space, report, thresholds));

@@ -1,4 +1,4 @@
-import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds } from '@synod/checklist/internal';
 import { printOnce, printUnchecked } from '@synod/model-testing/internal';
 import type { Model, TraceValue, Vocabulary } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
@@ -18,7 +18,7 @@ import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import { eventsToDivergence, type MatcherResult } from './failure.js';
 
 /** The options of `toConformTo`. */
-export interface ConformOptions extends DenyOption {
+export interface ConformOptions extends RemarkOptions {
   /**
    * `true`: a violated invariant or safety property fails the assertion. `false`: neither is evaluated. By default, a
    * violated invariant is a warning, and properties are not evaluated.
@@ -41,7 +41,7 @@ export function toConformTo(
 ): MatcherResult {
   checkOptions<object>(
     options,
-    { ...searchOptionKinds, invariants: 'boolean', deny: denyKind, strict: 'boolean' },
+    { ...searchOptionKinds, invariants: 'boolean', ...remarkOptionKinds, strict: 'boolean' },
     'toConformTo',
   );
   assertModel(model, 'toConformTo');

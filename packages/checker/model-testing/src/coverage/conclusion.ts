@@ -1,4 +1,9 @@
-import { type Checklist, type Conclusion, type DenyOption, type Unchecked } from '@synod/checklist/internal';
+import {
+  type Checklist,
+  type Conclusion,
+  type RemarkOptions,
+  type Unchecked,
+} from '@synod/checklist/internal';
 import { modelChecklist, type StateSpace } from '@synod/state-space/internal';
 import { coveragePolicy, waiveExcludedSteps } from '../graph-policy.js';
 import type { CoverageReport, CoveredTrace } from './report.js';
@@ -20,12 +25,7 @@ export function coverageChecklist(space: StateSpace): Checklist {
 
 /** Adds checks that another run, or another part of this one, did not make. */
 export function addUnchecked(checklist: Checklist, unchecked: readonly Unchecked[]): void {
-  for (const check of unchecked) {
-    checklist.add(check);
-    if (check.status === 'waived' && check.waiver !== undefined)
-      checklist.waive(check, check.waiver, check.reason);
-    else checklist.leaveUndecided(check, check.reason);
-  }
+  checklist.addUnchecked(unchecked);
 }
 
 export function addTraceCheck(
@@ -40,7 +40,7 @@ export function addTraceCheck(
   if (exact) return;
   const transitions = { kind: 'transitions', name: `the transitions of ${check.name}` } as const;
   checklist.add(transitions);
-  checklist.waive(transitions, 'lower-bound');
+  checklist.remark(transitions, 'lower-bound');
 }
 
 /**
@@ -52,7 +52,7 @@ export function addTraceCheck(
 export function concludeCoverage(
   space: StateSpace,
   report: CoverageReport,
-  { deny, ...thresholds }: Thresholds & DenyOption,
+  { deny, ...thresholds }: Thresholds & RemarkOptions,
 ): { readonly conclusion: Conclusion; readonly missed: readonly string[] } {
   const checklist = coverageChecklist(space);
   addUnchecked(checklist, report.unchecked ?? []);

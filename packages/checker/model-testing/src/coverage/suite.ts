@@ -1,4 +1,4 @@
-import { Checklist, type Unchecked, waivers } from '@synod/checklist/internal';
+import { Checklist, reasonFor, type Unchecked } from '@synod/checklist/internal';
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
 import {
   type ExtendedSpace,
@@ -70,14 +70,14 @@ const unlisted: Unchecked = {
   name: 'the invariants and properties',
   status: 'waived',
   waiver: 'needs-search',
-  reason: waivers['needs-search'],
+  reason: reasonFor('needs-search'),
 };
 
 const skipped: Unchecked = {
   kind: 'trace',
   name: 'the lines and values that were skipped',
   status: 'waived',
-  waiver: 'not-strict',
+  waiver: 'skipped-lines',
   reason: 'only "synod validate --strict" rejects them (see the warnings)',
 };
 
@@ -117,7 +117,7 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
   if (unbounded !== undefined) {
     const check = { kind: 'transitions', name: 'the coverage of states and transitions' } as const;
     checklist.add(check);
-    checklist.waive(check, 'unbounded', undefinedMeasureReason(unbounded));
+    checklist.remark(check, 'unbounded', undefinedMeasureReason(unbounded));
   }
   let listedSpace: StateSpace | undefined;
   let paths: Paths | undefined;

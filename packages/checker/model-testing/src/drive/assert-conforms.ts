@@ -1,4 +1,4 @@
-import { waivers } from '@synod/checklist/internal';
+import { reasonFor } from '@synod/checklist/internal';
 import {
   type AnyVocabulary,
   divergenceError,
@@ -91,7 +91,7 @@ function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boo
     conclusion.unchecked.filter(({ kind, waiver, reason }) =>
       kind === 'comparison'
         ? reason === partlyObserved || waiver === 'hidden-by-option'
-        : waiver !== 'nondeterminism' || isSearch || reason !== waivers.nondeterminism,
+        : waiver !== 'nondeterminism' || isSearch || reason !== reasonFor('nondeterminism'),
     ),
     report.against,
   );

@@ -1,5 +1,5 @@
 // What a model-based test without a failure has left untested.
-import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Check, Checklist, Remark } from '@synod/checklist/internal';
 import {
   type ExtendedSpace,
   isCompiledModel,
@@ -13,7 +13,7 @@ import { waiveExcludedSteps } from '../graph-policy.js';
 import type { Observer } from './observer.js';
 import { type DriveContext, transitionKey } from './run.js';
 
-type Reason = readonly [waiver: Waiver, reason?: string | undefined];
+type Reason = readonly [waiver: Remark, reason?: string | undefined];
 
 /** How the behaviours of a test were chosen. */
 export interface BehaviourChoice {
@@ -157,7 +157,7 @@ export function waiveUnobserved(
 
 function waive(checklist: Checklist, kind: Check['kind'], name: string, reason: Reason): void {
   checklist.add({ kind, name });
-  checklist.waive({ kind, name }, ...reason);
+  checklist.remark({ kind, name }, ...reason);
 }
 
 /** Stops at the first transition that fails the test, so it visits no more of the model than the runs did. */

@@ -1,4 +1,4 @@
-import { denyKind } from '@synod/checklist/internal';
+import { remarkOptionKinds } from '@synod/checklist/internal';
 import type { AnyVocabulary, Model, NativeEvent, Vocabulary } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
@@ -11,7 +11,7 @@ export const driveOptionKinds: OptionKinds<DriveOptions> = {
   refusals: 'boolean',
   strict: 'boolean',
   hiddenVariables: 'strings',
-  deny: denyKind,
+  ...remarkOptionKinds,
   shrink: 'boolean',
   onProgress: 'function',
   onFailure: 'function',

@@ -187,7 +187,7 @@ export class Driver {
     waiveNeverEnabled(omitted, context);
     waiveDroppedGuards(omitted, context.model.space, 'innermost');
     if (this.#refusals) waiveUnrequested(omitted, context);
-    return omitted.conclude({ deny: this.#options.deny }).unchecked;
+    return omitted.conclude(this.#options).unchecked;
   }
 
   conclude(choice: BehaviourChoice): DriveResult {
@@ -208,7 +208,7 @@ export class Driver {
       };
       waiveUntested(checklist, context, evidence, choice);
     }
-    const conclusion = checklist.conclude({ deny: this.#options.deny });
+    const conclusion = checklist.conclude(this.#options);
     const report: DriveReport = {
       spec: model.spec,
       against: model.name,

@@ -105,8 +105,8 @@ function conclude(
   if (outcome === 'reproduced')
     checklist.fail(listed(violatedKinds[violation?.kind ?? ''] ?? 'replay', violation?.name ?? 'deadlock'));
   if (outcome === 'not reproduced')
-    checklist.waive(listed('replay', 'the other paths to this violation'), 'not-reproduced');
-  if (unknownAction !== undefined) checklist.waive(listed('action', unknownAction), 'unknown-action');
+    checklist.remark(listed('replay', 'the other paths to this violation'), 'not-reproduced');
+  if (unknownAction !== undefined) checklist.remark(listed('action', unknownAction), 'unknown-action');
   waiveUnobserved(checklist, observer);
   return checklist.conclude();
 }

@@ -1,9 +1,9 @@
-import { type DenyOption, type Unchecked } from '@synod/checklist/internal';
+import { type RemarkOptions, type Unchecked } from '@synod/checklist/internal';
 import type { SpaceStep } from '@synod/state-space/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 
 /** Options for `driveBehaviours`. */
-export interface DriveOptions extends DenyOption {
+export interface DriveOptions extends RemarkOptions {
   /** Whether to check, once in each state, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
   /**

@@ -1,7 +1,7 @@
 // Lists the actions and premises that the solver shows to be impossible. A proof says nothing about them.
 
 import { basename } from 'node:path';
-import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Check, Checklist, Remark } from '@synod/checklist/internal';
 import type { Formula } from '@synod/compiler';
 import { contains } from '@synod/compiler/internal';
 import type { System } from '../proof/claim.js';
@@ -23,7 +23,7 @@ interface Inquiry extends Questions {
   readonly assumptions: readonly Term[];
   /** False if the term is possible, or if the solver cannot tell. */
   readonly refutes: (hypotheses: readonly Term[], term: Term) => Promise<boolean>;
-  readonly list: (check: Check, waiver: Waiver, reason: string) => void;
+  readonly list: (check: Check, waiver: Remark, reason: string) => void;
 }
 
 const subjects = {
@@ -46,7 +46,7 @@ const causes = {
 export async function listDoubts(checklist: Checklist, session: Session): Promise<void> {
   const list: Inquiry['list'] = (check, waiver, reason) => {
     checklist.add(check);
-    checklist.waive(check, waiver, reason);
+    checklist.remark(check, waiver, reason);
   };
   let claims = session.provedClaims.filter(({ safety }) => safety.always.length + safety.steps.length > 0);
   while (claims[0] !== undefined) {
@@ -107,11 +107,11 @@ async function listImpossible(
   probes: readonly Probe[],
 ): Promise<void> {
   const { kind, prefix, vacuous, suspicious } = subjects[subject];
-  const listed = new Map<Formula, Waiver>();
+  const listed = new Map<Formula, Remark>();
   // One possible use is enough for all calls of a definition, and for all values of a bound name.
   for (const formula of new Set(probes.map(({ condition }) => condition.formula))) {
     const uses = probes.filter(({ condition }) => condition.formula === formula);
-    const isInside = (waiver: Waiver): boolean =>
+    const isInside = (waiver: Remark): boolean =>
       uses.every(({ ancestors }) => ancestors.some((outer) => listed.get(outer) === waiver));
     const opaque = inquiry.opaqueActions.filter(({ condition }) => condition.formula === formula);
     const cause = isInside(vacuous)

@@ -38,19 +38,19 @@ export function modelChecklist(
   for (const { name, error, isExported, isInfinite } of checks?.assumptions ?? []) {
     const check = { kind: 'assumption', name } as const;
     if (error === undefined) checklist.pass(check, { unit: 'evaluations', count: 1 });
-    else if (isExported === true) checklist.waive(check, 'left-to-tlc');
-    else if (isInfinite === true) checklist.waive(check, 'unevaluated-assumption', error);
+    else if (isExported === true) checklist.remark(check, 'left-to-tlc');
+    else if (isInfinite === true) checklist.remark(check, 'unevaluated-assumption', error);
     else checklist.leaveUndecided(check, error);
   }
   for (const check of conjunctChecks({ checks })) {
     checklist.add(check);
-    checklist.waive(check, 'not-applied', ignoredConjunctReason);
+    checklist.remark(check, 'not-applied', ignoredConjunctReason);
   }
   waiveUnnamedSteps(checklist, { checks });
   if (checks?.config === undefined) {
     const check = { kind: 'cfg', name: 'the assumptions, invariants and properties' } as const;
     checklist.add(check);
-    checklist.waive(check, 'no-module');
+    checklist.remark(check, 'no-module');
   }
   return checklist;
 }

@@ -1,5 +1,5 @@
 // What a model's events leave unchecked.
-import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Check, Checklist, Remark } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
@@ -58,7 +58,7 @@ export function waiveUnsentNames(
     waive(checklist, { kind: 'transitions', name }, 'outside-range');
 }
 
-function waive(checklist: Checklist, check: Check, waiver: Waiver, reason?: string): void {
+function waive(checklist: Checklist, check: Check, waiver: Remark, reason?: string): void {
   checklist.add(check);
-  checklist.waive(check, waiver, reason);
+  checklist.remark(check, waiver, reason);
 }

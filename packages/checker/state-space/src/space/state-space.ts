@@ -1,4 +1,4 @@
-import type { Waiver } from '@synod/checklist/internal';
+import type { Remark } from '@synod/checklist/internal';
 import type { ConfigWithEvents, ModelChecks } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import type { Place, TlaValue } from '@synod/tla';
@@ -174,7 +174,7 @@ export interface SpaceProperty {
   /** Evaluates the parts that depend on earlier states, such as `[](P => []Q)`. */
   readonly monitor?: PropertyMonitor | undefined;
   /** What these leave unchecked, if anything. It can grow as steps are evaluated. */
-  readonly remainder?: { readonly waiver: Waiver; readonly reason?: string } | undefined;
+  readonly remainder?: { readonly waiver: Remark; readonly reason?: string } | undefined;
 }
 
 /** A deterministic automaton that reads the states of a behaviour. */

@@ -1,6 +1,5 @@
-// The comments of a cfg file that address `synod check`. TLC ignores them.
+// The comments of a cfg file that address Synod. TLC ignores them.
 import { InputError, type Place } from '../error.js';
-import { configText } from './parser.js';
 import { tokenize } from './tokenizer.js';
 
 export interface Directive {
@@ -8,21 +7,31 @@ export interface Directive {
   readonly place: Place;
 }
 
-export type Directives = Partial<Record<'expect' | 'module', Directive>>;
+export interface Directives {
+  expect?: Directive;
+  module?: Directive;
+  allow?: Directive[];
+}
 
 const usage =
-  'Write "\\* synod: expect NAME", "\\* synod: expect NAME or NAME", "\\* synod: module NAME" or "\\* synod: module NAME, NAME", with nothing else in the comment.';
+  'Write "\\* synod: allow NAME", "\\* synod: allow NAME CHECK", "\\* synod: expect NAME", "\\* synod: expect NAME or NAME", "\\* synod: module NAME" or "\\* synod: module NAME, NAME", with nothing else in the comment.';
 
-/** @throws InputError `directive` for one that is misspelt or repeated, and `cfg` if the text has no valid tokens */
-export function parseDirectives(text: string, file: string): Directives {
+const patterns = [
+  /^\\\*\s*synod:\s*(expect|module)\s+(\S+(?:(?:\s+or|(?<=,))\s+\S+)*)\s*$/,
+  /^\\\*\s*synod:\s*(allow)\s+(\S+(?:\s+\S+)?)\s*$/,
+];
+
+/** @throws InputError `directive` for one that is misspelt or repeated */
+export function parseDirectives(text: string, file: string | undefined): Directives {
   const directives: Directives = {};
-  tokenize(configText(text, file), file, (comment, place) => {
-    const [, name, value = ''] =
-      /^\\\*\s*synod:\s*(\w+)\s+(\S+(?:(?:\s+or|(?<=,))\s+\S+)*)\s*$/.exec(comment) ?? [];
-    if (name === 'expect' || name === 'module') {
+  tokenize(text, file, (comment, place) => {
+    const [, name, value = ''] = patterns.flatMap((pattern) => pattern.exec(comment) ?? []);
+    const directive = { value: value.replaceAll(/\s+/g, ' '), place };
+    if (name === 'allow') (directives.allow ??= []).push(directive);
+    else if (name === 'expect' || name === 'module') {
       if (name in directives)
         throw new InputError('directive', `A cfg file can have only one "synod: ${name}".`, place);
-      directives[name] = { value: value.replaceAll(/\s+/g, ' '), place };
+      directives[name] = directive;
     } else if (/^\s*synod:/.test(comment.slice(2)))
       throw new InputError('directive', `Invalid directive. ${usage}`, place);
   });

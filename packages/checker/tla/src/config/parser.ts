@@ -2,6 +2,7 @@ import { InputError, type Place } from '../error.js';
 import { decodeText } from '../text/encoding.js';
 import type { TlaValue } from '../values/value.js';
 import { type ConstantsDraft, readConstant, type Substitution } from './constants.js';
+import { type Directive, parseDirectives } from './directives.js';
 import { missingValueError, withRemedy } from './remedies.js';
 import { ConfigCursor, type ConfigToken, UnexpectedTokenError } from './tokenizer.js';
 
@@ -42,6 +43,8 @@ export interface Config {
   readonly warnings?: readonly string[];
   /** The `NAME=VALUE` texts of the option `constant`, by name. They are already applied. */
   readonly overridden?: { readonly [name: string]: string };
+  /** The comments `\* synod: allow NAME [CHECK]`. */
+  readonly allow?: readonly Directive[];
 }
 
 /**
@@ -129,7 +132,9 @@ interface Draft extends ConstantsDraft {
  * occur only once
  */
 export function parseConfig(text: string, file?: string): Config {
-  const cursor = new ConfigCursor(configText(decodeText(text), file), file);
+  const source = configText(decodeText(text), file);
+  const cursor = new ConfigCursor(source, file);
+  const { allow } = parseDirectives(source, file);
   const draft: Draft = {
     entries: new Map(),
     warnings: [],
@@ -180,6 +185,7 @@ export function parseConfig(text: string, file?: string): Config {
     file,
     texts: distinctWords(cursor.tokens),
     ...(warnings.length > 0 && { warnings }),
+    ...(allow && { allow }),
   };
 }
 

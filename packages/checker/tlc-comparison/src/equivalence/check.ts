@@ -1,6 +1,6 @@
 // Compares a program with a TLA+ module, and decides each check of that comparison.
 
-import type { Check, Checklist, Conclusion, Waiver } from '@synod/checklist/internal';
+import type { Check, Checklist, Conclusion, Remark } from '@synod/checklist/internal';
 import { syntaxWarnings, ViolationExplainer } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import {
@@ -114,7 +114,7 @@ async function compare(
   if (difference === undefined) interruptible(expired, () => waiveOutsideRanges(checklist, explored));
   if (search.found.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
 
-  const conclusion = checklist.conclude({ deny: options.deny });
+  const conclusion = checklist.conclude(options);
   const passed = (...kinds: readonly Check['kind'][]): readonly string[] =>
     conclusion.passed.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
   const report = {
@@ -155,7 +155,7 @@ function decideEquivalence(
     // If the options have removed every step, they are wrong. Otherwise the constants may switch the actions off.
     if (graph.hidden.length > 0 || spec.config.events !== undefined)
       checklist.leaveUndecided(graphComparison, reason);
-    else checklist.waive(graphComparison, 'no-steps', reason);
+    else checklist.remark(graphComparison, 'no-steps', reason);
   } else if (graph.hidden.length > 0 && countTaken(countUntaken(explored)) === 0)
     checklist.leaveUndecided(graphComparison, `${noStep} that changes a compared variable`);
   else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
@@ -178,7 +178,7 @@ function decideRefinement(checklist: Checklist, explored: Explored): readonly Un
   if (lacking > 0)
     waive(checklist, 'the initial states that the program lacks', 'option', `${lacking} of ${length}`);
   if (reference.spec.config.checkDeadlock)
-    checklist.waive(
+    checklist.remark(
       { kind: 'deadlock', name: 'deadlock' },
       'option',
       'a refinement may stop where its specification continues',
@@ -217,10 +217,10 @@ function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
   if (constraints.length > 0) waive(checklist, `the steps beyond ${constraints.join(', ')}`, 'constraint');
 }
 
-function waive(checklist: Checklist, name: string, waiver: Waiver, reason?: string): void {
+function waive(checklist: Checklist, name: string, waiver: Remark, reason?: string): void {
   const check: Check = { kind: 'transitions', name };
   checklist.add(check);
-  checklist.waive(check, waiver, reason);
+  checklist.remark(check, waiver, reason);
 }
 
 function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {

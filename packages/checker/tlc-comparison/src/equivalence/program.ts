@@ -1,4 +1,4 @@
-import { type DenyOption, denyKind, type Unchecked } from '@synod/checklist/internal';
+import { type RemarkOptions, remarkOptionKinds, type Unchecked } from '@synod/checklist/internal';
 import {
   type FileReference,
   isModel,
@@ -28,7 +28,7 @@ export interface Program<State, Event> {
 }
 
 /** Options for `assertEquivalent`. */
-export interface EquivalenceOptions extends ModelOptions, DenyOption {
+export interface EquivalenceOptions extends ModelOptions, RemarkOptions {
   /** A state graph from TLC, as `synod export` writes it. Without it, the compiled module is the only reference. */
   readonly graph?: FileReference | undefined;
   /** Instances that the module must refine, such as `V` or `V!C`, besides the properties of the cfg file. */
@@ -118,7 +118,7 @@ export function checkArguments<State, Event>(
     options,
     {
       ...modelOptionKinds,
-      deny: denyKind,
+      ...remarkOptionKinds,
       graph: 'path',
       refines: 'strings',
       mode: ['"equivalence" or "refinement"', (value) => value === 'equivalence' || value === 'refinement'],

@@ -143,7 +143,7 @@ async function compare(
   );
   for (const name of exported?.missing ?? []) {
     checklist.add({ kind: 'operator', name });
-    checklist.waive({ kind: 'operator', name }, 'not-in-module');
+    checklist.remark({ kind: 'operator', name }, 'not-in-module');
   }
   const omissions = common === undefined ? [] : listOmissions(sides, common, except);
   decideOmissions(checklist, omissions, except);
@@ -153,7 +153,7 @@ async function compare(
       [...divergences, ...violations, ...instanceViolations(compiled, transcribed)],
       sides.context,
     ),
-    conclusion: checklist.conclude({ deny: options.deny }),
+    conclusion: checklist.conclude(options),
     omissions,
     tlc: withTlc,
     warnings: syntaxWarnings(sides.spec.modules),
@@ -167,8 +167,8 @@ function decideOmissions(
 ): void {
   for (const omission of omissions) {
     checklist.add(omission);
-    if (except.includes(omission.name)) checklist.waive(omission, 'option', excepted);
-    else if (omission.isWaived === true) checklist.waive(omission, 'no-transcription', omission.reason);
+    if (except.includes(omission.name)) checklist.remark(omission, 'option', excepted);
+    else if (omission.isWaived === true) checklist.remark(omission, 'no-transcription', omission.reason);
     else checklist.leaveUndecided(omission, omission.reason);
   }
 }

@@ -1,8 +1,8 @@
 import {
   type Conclusion,
-  type DenyOption,
-  denyKind,
   describeCheck,
+  type RemarkOptions,
+  remarkOptionKinds,
   type Unchecked,
   uncheckedLines,
 } from '@synod/checklist/internal';
@@ -154,7 +154,7 @@ function tlcText(tlc: TlcComparison | undefined): string {
 }
 
 /** Options for `checkTranscription`. */
-export interface TranscriptionOptions extends DenyOption {
+export interface TranscriptionOptions extends RemarkOptions {
   /** The cfg file. Default: the file with the module's name, in the same directory. */
   readonly cfg?: FileReference | undefined;
   /** A state graph from TLC, as `synod export` writes it. If given, its states and transitions are compared too. */
@@ -183,7 +183,7 @@ export interface TranscriptionOptions extends DenyOption {
 
 export const transcriptionOptionKinds: OptionKinds<TranscriptionOptions> = {
   cfg: 'path',
-  deny: denyKind,
+  ...remarkOptionKinds,
   graph: 'path',
   except: 'strings',
   limit: 'number',

@@ -106,7 +106,7 @@ function orderDoubt(
 function withDoubt<Found extends StreamedRun>(run: Found, doubt: Doubt): Found {
   const checklist = new Checklist();
   checklist.add({ kind: 'comparison', name: doubt.name });
-  checklist.waive({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
+  checklist.remark({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
   const unchecked = [...(run.report.unchecked ?? []), ...checklist.conclude().unchecked];
   const doubts = [...(run.evidence?.doubts ?? []), doubt];
   return { ...run, report: { ...run.report, unchecked }, evidence: { ...run.evidence, doubts } };

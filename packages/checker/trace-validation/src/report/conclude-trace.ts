@@ -1,11 +1,11 @@
 // The verdict on one trace, for every validation engine.
 
 import {
-  applyDeny,
+  applyRemarkOptions,
   type Check,
   Checklist,
-  type DenyOption,
   describeCheck,
+  type RemarkOptions,
   uncheckedLines,
 } from '@synod/checklist/internal';
 import type { Policy } from '@synod/compiler/internal';
@@ -36,13 +36,13 @@ export const validatePolicy: Policy = {
   properties: 'check',
   constraints: 'apply',
   actionConstraints: 'apply',
-  checkDeadlock: { waive: 'needs-search' },
-  postconditions: { waive: 'needs-search' },
-  possible: { waive: 'needs-search' },
-  symmetry: { waive: 'not-applied' },
-  view: { waive: 'not-applied' },
-  alias: { waive: 'not-applied' },
-  periodic: { waive: 'not-applied' },
+  checkDeadlock: { remark: 'needs-search' },
+  postconditions: { remark: 'needs-search' },
+  possible: { remark: 'needs-search' },
+  symmetry: { remark: 'not-applied' },
+  view: { remark: 'not-applied' },
+  alias: { remark: 'not-applied' },
+  periodic: { remark: 'not-applied' },
 };
 
 /** What an engine found. Its `verdict` says only whether the events match; `concludeTrace` gives the final one. */
@@ -98,7 +98,7 @@ export function concludeTrace(
     const check = { kind: 'comparison', name: 'the skipped or uncompared parts of the trace' } as const;
     checklist.add(check);
     if (strict === true) checklist.leaveUndecided(check, uncompared);
-    else checklist.waive(check, 'not-strict');
+    else checklist.remark(check, 'skipped-lines');
   }
   if (isMatched && reordered !== undefined) {
     const place = reordered.line === undefined ? '' : ` (${reordered.file}:${reordered.line})`;
@@ -107,12 +107,12 @@ export function concludeTrace(
       name: `the order of the events within a millisecond${place}`,
     } as const;
     checklist.add(check);
-    checklist.waive(check, 'coarse-times');
+    checklist.remark(check, 'coarse-times');
   }
   if (isMatched && actions !== undefined) waiveDroppedGuards(checklist, space ?? {}, 'any', actions);
   for (const check of isMatched ? droppedChecks({ dropped }) : []) {
     checklist.add(check);
-    checklist.waive(check, 'dropped-value', check.reason);
+    checklist.remark(check, 'dropped-value', check.reason);
   }
   if (isMatched) recordDoubts(checklist, doubts);
   const unused = recordUnused(checklist, match);
@@ -148,7 +148,7 @@ export function concludeTrace(
 function recordDoubts(checklist: Checklist, doubts: readonly Doubt[]): void {
   for (const { name, waiver, reason } of doubts) {
     checklist.add({ kind: 'comparison', name });
-    checklist.waive({ kind: 'comparison', name }, waiver, reason);
+    checklist.remark({ kind: 'comparison', name }, waiver, reason);
   }
 }
 
@@ -179,9 +179,9 @@ function withoutDoubtfulViolations(
 }
 
 /** Applies the option `deny` to a finished report, whichever engine made it. */
-export function denyInReport(report: TraceReport, { deny }: DenyOption): TraceReport {
-  if (deny === undefined || report.verdict !== 'conforms') return report;
-  const unchecked = (report.unchecked ?? []).map((check) => applyDeny(check, deny));
+export function denyInReport(report: TraceReport, options: RemarkOptions): TraceReport {
+  if (options.deny === undefined || report.verdict !== 'conforms') return report;
+  const unchecked = (report.unchecked ?? []).map((check) => applyRemarkOptions(check, options));
   const denied = unchecked.filter(({ status }) => status === 'undecided');
   if (denied.length === 0) return report;
   return { ...report, verdict: 'could not tell', reason: uncheckedLines(denied).join('; '), unchecked };
@@ -220,21 +220,21 @@ function recordSafety(
       checklist.add(check);
       const finding = status === 'violated' ? 'violated' : 'inconclusive';
       if (enforce !== true)
-        checklist.waive(check, 'not-enforced', `${finding}, but not enforced without --invariants`);
+        checklist.remark(check, 'not-enforced', `${finding}, but not enforced without --invariants`);
       else if (status === 'violated') checklist.fail(check);
       else checklist.leaveUndecided(check, message);
     }
   }
   for (const check of checklist.pending('invariant', 'property')) {
     const held = safety?.held.find(({ kind, name }) => kind === check.kind && name === check.name);
-    if (enforce === false) checklist.waive(check, 'option', 'disabled by --no-invariants');
+    if (enforce === false) checklist.remark(check, 'option', 'disabled by --no-invariants');
     else if (!isMatched) checklist.leaveUndecided(check, 'the trace did not match to its end');
     else if (held?.remainder !== undefined)
-      checklist.waive(check, held.remainder.waiver, held.remainder.reason);
+      checklist.remark(check, held.remainder.waiver, held.remainder.reason);
     else if (held !== undefined) checklist.pass(check, { unit: 'states', count: 1 });
     else if (check.kind === 'property' && safety?.lacksProperties === true)
-      checklist.waive(check, 'no-module');
-    else if (enforce !== true) checklist.waive(check, 'not-enforced');
+      checklist.remark(check, 'no-module');
+    else if (enforce !== true) checklist.remark(check, 'not-enforced');
   }
 }
 

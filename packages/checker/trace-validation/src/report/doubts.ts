@@ -1,5 +1,5 @@
 // Notices a run that conforms only because so little happens in it.
-import type { Waiver } from '@synod/checklist/internal';
+import type { Remark } from '@synod/checklist/internal';
 import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { EvaluationError, InputError } from '@synod/tla';
 import { formatLocation } from '../explain/inconclusive.js';
@@ -10,7 +10,7 @@ import { hasClocks } from '../stamps.js';
 /** Something that a conforming run does not show. */
 export interface Doubt {
   readonly name: string;
-  readonly waiver: Waiver;
+  readonly waiver: Remark;
   readonly reason: string;
 }
 

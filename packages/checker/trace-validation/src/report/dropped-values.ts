@@ -1,10 +1,12 @@
-import { extraFieldPrefix, type Unchecked, waivers } from '@synod/checklist/internal';
+import { reasonFor, type Unchecked } from '@synod/checklist/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { droppedPaths, isExtraField } from '@synod/tla/internal';
 
 /** The most values, and the most extra fields, that a report names. A path may contain a request ID. */
 const maxListed = 10;
+
+const extraFieldPrefix = 'the extra field';
 
 const isExtra = (key: string): boolean => key.startsWith(extraFieldPrefix);
 
@@ -41,7 +43,7 @@ function checkName(key: string, index: number): string {
 }
 
 function whyDropped(key: string): string {
-  if (!isExtra(key)) return waivers['dropped-value'];
+  if (!isExtra(key)) return reasonFor('dropped-value');
   if (key === `${extraFieldPrefix} order`) return 'the recorder writes only "clock" or "causal"';
   if (key === `${extraFieldPrefix} header.order`)
     return 'the file was begun with "clock", so the run counts as "clock". Start new files to use "causal"';

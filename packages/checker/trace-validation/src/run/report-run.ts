@@ -1,4 +1,4 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import {
   interruptible,
   isCompiledModel,
@@ -86,7 +86,7 @@ export interface TraceValidator extends Pick<Model, 'name' | 'warnings'> {
 }
 
 /** Options for `reportTrace`. */
-export interface ReportOptions extends DenyOption, InvariantOptions {
+export interface ReportOptions extends RemarkOptions, InvariantOptions {
   /** Makes an otherwise conforming trace inconclusive if any of it was skipped or not compared. */
   readonly strict?: boolean | undefined;
   /** On a divergence, searches for an unrecorded action that would make the trace conform. */

@@ -1,4 +1,4 @@
-import { denyKind } from '@synod/checklist/internal';
+import { remarkOptionKinds } from '@synod/checklist/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { SearchOptions } from './search.js';
@@ -19,7 +19,7 @@ export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
   ...searchOptionKinds,
   invariants: 'boolean',
   strict: 'boolean',
-  deny: denyKind,
+  ...remarkOptionKinds,
   suggestHidden: 'boolean',
   shrink: 'boolean',
   engine: 'string',

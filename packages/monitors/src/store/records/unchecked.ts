@@ -16,22 +16,22 @@ export function uncheckedProperties({
     checklist.add(check);
     if (status === 'checked') checklist.pass(check, { unit: 'events', count: examined });
     else if (status === 'not-recorded')
-      checklist.waive(check, 'not-recorded', `not recorded by ${notRecordedBy.join(', ')} ${where}`);
+      checklist.remark(check, 'not-recorded', `not recorded by ${notRecordedBy.join(', ')} ${where}`);
     else if (status === 'nothing-to-check') {
       const reason =
         skipped === 0 ? 'nothing to check' : `only ${counted(skipped, 'case')} that the files cannot decide`;
-      checklist.waive(check, 'nothing-to-check', `${reason} ${where}`);
+      checklist.remark(check, 'nothing-to-check', `${reason} ${where}`);
     } else checklist.leaveUndecided(check, 'this version of Synod does not know the class: use a later one');
   }
   if (omitted !== undefined) {
     const check = { kind: 'property', name: 'the end of the traces' } as const;
     checklist.add(check);
-    checklist.waive(check, 'after-prefix', `the files of ${omitted.members.join(', ')} end early ${where}`);
+    checklist.remark(check, 'after-prefix', `the files of ${omitted.members.join(', ')} end early ${where}`);
   }
   for (const { subject, reason } of outOfReach) {
     const check = { kind: 'property', name: subject } as const;
     checklist.add(check);
-    checklist.waive(check, 'out-of-reach', reason);
+    checklist.remark(check, 'out-of-reach', reason);
   }
   return checklist.conclude().unchecked;
 }

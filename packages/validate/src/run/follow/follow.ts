@@ -1,4 +1,4 @@
-import { type Waiver, waivers } from '@synod/checklist/internal';
+import { type Remark, reasonFor } from '@synod/checklist/internal';
 import { counted } from '@synod/tla/internal';
 import { type Input, openInput, streamInput } from '@synod/tla/node/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
@@ -64,10 +64,10 @@ function withUnreadLines(
   const reason = timeout ?? loss;
   if (reason === undefined || report.verdict !== 'conforms') return report;
   if (timeout !== undefined || strict === true) return { ...report, verdict: 'could not tell', reason };
-  return withWaiver(report, 'the lines lost in a rotation', 'not-strict');
+  return withWaiver(report, 'the lines lost in a rotation', 'skipped-lines');
 }
 
-function withWaiver(report: TraceReport, name: string, waiver: Waiver): TraceReport {
-  const check = { kind: 'comparison', name, status: 'waived', waiver, reason: waivers[waiver] } as const;
+function withWaiver(report: TraceReport, name: string, waiver: Remark): TraceReport {
+  const check = { kind: 'comparison', name, status: 'waived', waiver, reason: reasonFor(waiver) } as const;
   return { ...report, unchecked: [...(report.unchecked ?? []), check] };
 }

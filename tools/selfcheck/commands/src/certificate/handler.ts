@@ -1,6 +1,6 @@
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Checklist, type Conclusion, type DenyOption, uncheckedLines } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type RemarkOptions, uncheckedLines } from '@synod/checklist/internal';
 import {
   certificateDifference,
   certifyEngine,
@@ -31,7 +31,7 @@ import {
   wrapToTerminal,
 } from '@synod/trace/internal';
 
-export interface CertificateOptions extends DenyOption {
+export interface CertificateOptions extends RemarkOptions {
   readonly tlc?: boolean;
   readonly write?: boolean;
 }
@@ -50,7 +50,7 @@ export async function certificateCommand(
   if (entries.length === 0) throw new InputError('no-models', 'no models to check');
   const checklist = new Checklist();
   for (const entry of entries) checklist.include(await checkModel(project, entry, options), entry.name);
-  const conclusion = checklist.conclude({ deny: options.deny });
+  const conclusion = checklist.conclude(options);
   for (const line of uncheckedLines(conclusion.unchecked)) console.log(wrapToTerminal(line));
   return conclusion;
 }

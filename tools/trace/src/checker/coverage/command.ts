@@ -1,4 +1,4 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import {
   addSpecification,
   type CommandDefinition,
@@ -8,7 +8,7 @@ import type { ValidateOptions } from '../validate/command.js';
 
 /** Options of `synod coverage`. Options shared with `synod validate` have the same meaning. */
 export interface CoverageOptions
-  extends DenyOption,
+  extends RemarkOptions,
     Pick<
       ValidateOptions,
       | 'model'

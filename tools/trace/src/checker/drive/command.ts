@@ -1,4 +1,4 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import type { CoverageCriterion } from '@synod/conformance/internal';
 import type { Option } from 'commander';
 import {
@@ -55,7 +55,7 @@ synod drive --model MCPaxosTiny --roles --restart`,
 );
 
 /** Options of `synod drive`. */
-export interface DriveCommandOptions extends DenyOption, OverriddenOption, SpecificationOptions {
+export interface DriveCommandOptions extends RemarkOptions, OverriddenOption, SpecificationOptions {
   /** Test Synod's own Paxos implementation instead of an external program. */
   readonly roles?: boolean;
   /** With `roles`: crash and restart the nodes before each step. */

@@ -1,4 +1,4 @@
-import { type Conclusion, denyWaivers, uncheckedLines } from '@synod/checklist/internal';
+import { type Conclusion, settle, uncheckedLines } from '@synod/checklist/internal';
 import {
   graphBytes,
   type ReplayReport,
@@ -34,7 +34,7 @@ export async function replayCommand(
   const replayed = await replayCounterexample(model, implementation.adapter, trace).finally(() =>
     implementation.close(),
   );
-  const conclusion = withOverridden(denyWaivers(replayed.conclusion, options), options);
+  const conclusion = withOverridden(settle(replayed.conclusion, options), options);
   const report = { ...replayed.report, unchecked: conclusion.unchecked };
   for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
   const printable = escapeInvisible({ file, ...report });

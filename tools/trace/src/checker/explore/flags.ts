@@ -1,11 +1,11 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
 import type { OptionName } from '@synod/explorer/internal';
 import { InputError } from '@synod/tla';
 import type { OverriddenOption } from '../../terminal/overridden.js';
 
 /** The parsed flags of `synod explore`. */
-export interface ExploreFlags extends DenyOption, OverriddenOption {
+export interface ExploreFlags extends RemarkOptions, OverriddenOption {
   readonly config?: string;
   readonly constant?: readonly string[];
   readonly library?: readonly string[];

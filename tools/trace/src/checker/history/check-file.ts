@@ -1,5 +1,5 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import {
   checkLinearizability,
   HistoryError,
@@ -132,7 +132,7 @@ function parseInitialValue(text: string): unknown {
   }
 }
 
-export interface HistoryOptions extends DenyOption, OverriddenOption {
+export interface HistoryOptions extends RemarkOptions, OverriddenOption {
   /** The object type: the name of a built-in model, or a file that exports one. */
   readonly object?: string;
   readonly initial?: string;

@@ -1,4 +1,4 @@
-import { Checklist, type Conclusion, type DenyOption, type Waiver } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type Remark, type RemarkOptions } from '@synod/checklist/internal';
 import type { Linearizable } from '@synod/linearizable';
 import type { HistoryResult } from './check-file.js';
 import { inconclusiveReason } from './report.js';
@@ -7,7 +7,7 @@ import { inconclusiveReason } from './report.js';
 export function concludeHistory(
   file: string,
   result: HistoryResult | Error,
-  { deny }: DenyOption,
+  { deny }: RemarkOptions,
 ): Conclusion {
   const check = { kind: 'history', name: file } as const;
   const checklist = new Checklist([check]);
@@ -29,13 +29,13 @@ function passResults(
   const check = { kind: 'history', name: file } as const;
   const { compared = 0, total = 0, firstIgnored } = results ?? {};
   const cause = `the ${model} model ignores a part of the arguments or the result of ${JSON.stringify(firstIgnored?.f)}${onLine(firstIgnored?.line)}`;
-  if (operations === unknown) checklist.waive(check, 'no-responses');
+  if (operations === unknown) checklist.remark(check, 'no-responses');
   else if (compared > 0) {
-    const shortfall = { waiver: 'uncompared-results', cause } as const;
+    const shortfall = { remark: 'uncompared-results', cause } as const;
     checklist.pass(check, { unit: 'compared results', count: compared, total, shortfall });
   } else {
-    checklist.waive(check, 'no-responses', 'no result was compared');
-    if (total > 0) checklist.waive(check, 'uncompared-results', cause);
+    checklist.remark(check, 'no-responses', 'no result was compared');
+    if (total > 0) checklist.remark(check, 'uncompared-results', cause);
   }
 }
 
@@ -43,9 +43,9 @@ function waiveUnused(
   checklist: Checklist,
   { file, history, model, falsyStates, hasMutatedState }: HistoryResult,
 ): void {
-  const waive = (name: string, waiver: Waiver): void => {
+  const waive = (name: string, waiver: Remark): void => {
     checklist.add({ kind: 'comparison', name });
-    checklist.waive({ kind: 'comparison', name }, waiver);
+    checklist.remark({ kind: 'comparison', name }, waiver);
   };
   for (const { field, line } of history.unusedFields ?? [])
     waive(

@@ -2,9 +2,9 @@
 import {
   Checklist,
   type Conclusion,
-  type DenyOption,
   type FileSpan,
   findSeparateFiles,
+  type RemarkOptions,
 } from '@synod/checklist/internal';
 import type { HistoryResult } from './check-file.js';
 
@@ -27,7 +27,7 @@ export class Suite {
   /** Adds these doubts to the conclusion on each file. */
   amend<Entry extends { readonly file: string; readonly conclusion: Conclusion }>(
     entries: readonly Entry[],
-    { deny }: DenyOption,
+    { deny }: RemarkOptions,
   ): readonly Entry[] {
     const separate = findSeparateFiles(this.#spans, 'merge their lines into one file, sorted by "time"');
     return entries.map((entry) => {
@@ -39,11 +39,11 @@ export class Suite {
       if (doubt !== undefined) {
         const check = { kind: 'comparison', name: `the writes of ${file}` } as const;
         checklist.add(check);
-        checklist.waive(check, 'unobserved-writes', doubt);
+        checklist.remark(check, 'unobserved-writes', doubt);
       }
       if (separate?.file === file) {
         checklist.add(separate.check);
-        checklist.waive(separate.check, separate.check.waiver, separate.check.reason);
+        checklist.addUnchecked([separate.check]);
       }
       return { ...entry, conclusion: checklist.conclude({ deny }) };
     });

@@ -1,5 +1,5 @@
 // Validates the traces of a command that also checks models, and gives each run a row.
-import { Checklist, denyWaivers } from '@synod/checklist/internal';
+import { Checklist, settle } from '@synod/checklist/internal';
 import { escapeInvisible } from '@synod/conformance/text/internal';
 import { openProject } from '@synod/models/internal';
 import { counted } from '@synod/tla/internal';
@@ -40,7 +40,7 @@ export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promi
     const { cfg: _, ...rest } = report;
     const [noted] = junitCases([isAlone ? rest : { ...rest, unchecked: [] }]);
     return {
-      conclusion: denyWaivers(concludeReports([report], [], true, undefined, events), { deny }),
+      conclusion: settle(concludeReports([report], [], true, undefined, events), { deny }),
       outcome: report.verdict === 'could not tell' ? 'not validated' : [outcome, ...rule].join(', '),
       reason: report.verdict === 'could not tell' ? withoutLocation(report) : undefined,
       notes: noted?.output?.split('\n') ?? [],
@@ -62,7 +62,7 @@ function withoutLocation({ files: [file = ''], reason }: TraceReport): string | 
 function skippedRow({ file, reason }: SkippedFile, isStrict: boolean, { deny }: ValidateOptions): Row {
   const check = { kind: 'trace', name: file } as const;
   const checklist = new Checklist([check]);
-  checklist.waive(check, 'not-strict', reason);
+  checklist.remark(check, 'skipped-lines', reason);
   const conclusion = checklist.conclude({ deny });
   const row = undecidedRow({}, `skipped: ${reason}`, { name: file, error: reason });
   if (isStrict || conclusion.verdict !== 'passed') return { ...row, reason };

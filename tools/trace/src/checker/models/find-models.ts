@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { InputError, type Place } from '@synod/tla';
-import { type Directives, parseDirectives } from '@synod/tla/internal';
+import { configText, type Directives, parseDirectives } from '@synod/tla/internal';
 import { readTextSync } from '@synod/tla/node/internal';
 import { walkFiles } from '@synod/validate/internal';
 import { isDirectory, isRegularFile } from '../../terminal/patterns.js';
@@ -27,7 +27,7 @@ export const defaultCfg = (module: string): string => `${module.slice(0, -4)}.cf
 /** A pipe has none, because it can be read only once. */
 export function readDirectives(cfg: string): Directives {
   if (existsSync(cfg) && !isRegularFile(cfg)) return {};
-  return parseDirectives(readTextSync(cfg), cfg);
+  return parseDirectives(configText(readTextSync(cfg), cfg), cfg);
 }
 
 export function listFiles(path: string): readonly Entry[] {

@@ -120,7 +120,7 @@ function concludeRows(
   if (shard !== undefined && shard.selected < shard.total) {
     const others = { kind: 'search', name: 'the other files' } as const;
     checklist.add(others);
-    checklist.waive(others, 'other-shards');
+    checklist.remark(others, 'other-shards');
   }
   return checklist.conclude({ isInterrupted, deny });
 }

@@ -1,10 +1,10 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import type { ProveOptions } from '@synod/prover';
 import { InputError } from '@synod/tla';
 import type { OverriddenOption } from '../../terminal/overridden.js';
 
 /** The parsed flags of `synod prove`. */
-export interface ProveFlags extends DenyOption, OverriddenOption {
+export interface ProveFlags extends RemarkOptions, OverriddenOption {
   readonly invariant?: readonly string[];
   readonly spec?: string;
   readonly theorem?: readonly string[];

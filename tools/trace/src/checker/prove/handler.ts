@@ -98,10 +98,10 @@ async function proveTarget(
   const checklist = new Checklist(open.map(({ name }) => theoremCheck(module, name)));
   checklist.include(proof.conclusion, module);
   for (const theorem of open) {
-    checklist.waive(theoremCheck(module, theorem.name), 'open-theorem');
+    checklist.remark(theoremCheck(module, theorem.name), 'open-theorem');
     onResult(unprovedTheoremRow(theorem));
   }
-  const conclusion = checklist.conclude({ deny: flags.deny });
+  const conclusion = checklist.conclude(flags);
   // The rows already explain the theorems that are undecided.
   const unchecked = conclusion.unchecked.filter(
     ({ kind, waiver, deniedWaiver }) => kind !== 'theorem' || (waiver ?? deniedWaiver) !== undefined,

@@ -1,4 +1,4 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import type { Shard } from '@synod/validate/internal';
 import {
   addSpecification,
@@ -12,7 +12,7 @@ import type { OverriddenOption } from '../../terminal/overridden.js';
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 /** Options of `synod validate`. */
-export interface ValidateOptions extends DenyOption, OverriddenOption {
+export interface ValidateOptions extends RemarkOptions, OverriddenOption {
   readonly model?: string;
   readonly graph?: string;
   readonly engine?: (typeof engines)[number];

@@ -42,7 +42,7 @@ export async function printReports(
   const { executions: reports, skippedFiles: skipped } = result;
   const rejectsSkipped =
     options.strict === true ||
-    result.conclusion.unchecked.some(({ deniedWaiver }) => deniedWaiver === 'not-strict');
+    result.conclusion.unchecked.some(({ deniedWaiver }) => deniedWaiver === 'skipped-lines');
   const skippedText = skippedFilesText(skipped);
   const shardLine = result.shard && shardText(result.shard, 'files');
   for (const report of reports) {

@@ -1,6 +1,6 @@
 // The `not checked` lines of several runs.
 import { dirname } from 'node:path';
-import { type Unchecked, uncheckedLines, type Waiver } from '@synod/checklist/internal';
+import { type Remark, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { escapeInvisible, filesText } from '@synod/conformance/text/internal';
 import { uncheckedOf } from '@synod/validate/internal';
@@ -42,7 +42,7 @@ function linesOf(report: TraceReport, run: string): readonly Line[] {
 }
 
 /** With these waivers, another name or reason is another finding. */
-const unlikeWaivers: ReadonlySet<Waiver> = new Set(['waived-rule', 'order-dependent']);
+const unlikeWaivers: ReadonlySet<Remark> = new Set(['waived-rule', 'order-dependent']);
 
 /** A waived comparison cites the nodes, lines and ballots of its run in either its name or its reason. */
 function isAlike(a: Unchecked, b: Unchecked): boolean {

@@ -72,7 +72,7 @@ export function concludeFormulas(
     checklist.add(check);
     if (results.some((result) => blamesCode(result) && runs(result, difference))) checklist.fail(check);
     else
-      checklist.waive(
+      checklist.remark(
         check,
         'different-formula',
         `not shown to equal ${placeText(difference.spec)}, and no model confirms a difference`,
@@ -82,7 +82,7 @@ export function concludeFormulas(
   const check = { kind: 'comparison', name: 'the formulas' } as const;
   checklist.add(check);
   if (reason === undefined) checklist.pass(check, { unit: 'definitions', count: same });
-  else checklist.waive(check, 'different-formula', reason);
+  else checklist.remark(check, 'different-formula', reason);
   return checklist.conclude();
 }
 

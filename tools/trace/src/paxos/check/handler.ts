@@ -2,8 +2,8 @@ import { availableParallelism } from 'node:os';
 import {
   Checklist,
   type Conclusion,
-  type DenyOption,
-  denyWaivers,
+  type RemarkOptions,
+  settle,
   uncheckedLines,
 } from '@synod/checklist/internal';
 import { reportedVerdict, type Side } from '@synod/conformance/internal';
@@ -32,7 +32,7 @@ import {
 import { printReport, type Report } from './report.js';
 
 /** The options of `synod check`. */
-export interface CheckOptions extends DenyOption {
+export interface CheckOptions extends RemarkOptions {
   readonly tlc?: boolean;
   readonly fresh?: boolean;
   readonly json?: boolean;
@@ -76,11 +76,11 @@ export async function checkCommand(
   // Omit the cache notice after an error, so that the error is the only line printed.
   if (cachedSides.length > 0 && results.every(({ reason }) => reason === undefined))
     console.error(cacheNotice(cachedSides));
-  results = results.map((result) => ({ ...result, conclusion: denyWaivers(result.conclusion, options) }));
+  results = results.map((result) => ({ ...result, conclusion: settle(result.conclusion, options) }));
   const checklist = new Checklist();
   for (const result of results) checklist.include(result.conclusion, result.model);
   if (formulas !== undefined)
-    checklist.include(denyWaivers(concludeFormulas(formulas, results), options), 'the formulas');
+    checklist.include(settle(concludeFormulas(formulas, results), options), 'the formulas');
   const conclusion = checklist.conclude();
   if (options.json === true) console.log(reportJson({ results, formulas, conclusion }));
   else printReport({ results, formulas, conclusion }, colours(options.color));
@@ -154,11 +154,11 @@ function cacheNotice(cachedSides: readonly Side[]): string {
 function formulaCases(
   formulas: Formulas | undefined,
   results: readonly Result[],
-  options: DenyOption,
+  options: RemarkOptions,
 ): readonly JunitCase[] {
   if (formulas === undefined || (formulas.differences.length === 0 && formulas.reason === undefined))
     return [];
-  const conclusion = denyWaivers(concludeFormulas(formulas, results), options);
+  const conclusion = settle(concludeFormulas(formulas, results), options);
   const text = formulas.reason ?? formulasText(formulas, colours(false));
   return [verdictCase('the formulas', conclusion, { text, place: formulas.differences[0]?.code })];
 }

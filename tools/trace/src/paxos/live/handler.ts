@@ -1,4 +1,4 @@
-import { Checklist, type Conclusion, type DenyOption } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type RemarkOptions } from '@synod/checklist/internal';
 import {
   checkLivenessModel,
   chooseLivenessModels,
@@ -15,7 +15,7 @@ import { liveJson, liveText } from './report.js';
 import { concludeRows, type LiveResult, type LiveRow, livePolicy } from './result.js';
 import { tlcVerdict } from './tlc.js';
 
-export interface LiveOptions extends DenyOption {
+export interface LiveOptions extends RemarkOptions {
   readonly tlc?: boolean;
   readonly json?: boolean;
   readonly color: boolean;
@@ -40,7 +40,7 @@ export async function liveCommand(
   for (const model of models) results.push(await check(project, model, tlc));
   const checklist = new Checklist();
   for (const result of results) checklist.include(result.conclusion, result.model.entry.name);
-  const conclusion = checklist.conclude({ deny: options.deny });
+  const conclusion = checklist.conclude(options);
   console.log(
     options.json === true ? liveJson(results, conclusion) : liveText(results, colours(options.color)),
   );

@@ -36,7 +36,7 @@ export function concludeRows(checklist: Checklist, rows: readonly LiveRow[]): Co
   const success = { kind: 'property', name: 'Success' } as const;
   checklist.add(success);
   for (const check of checklist.pending('property'))
-    if (check.name !== success.name) checklist.waive(check, 'needs-search');
+    if (check.name !== success.name) checklist.remark(check, 'needs-search');
   for (const row of rows) {
     const { dropped } = row;
     const check =

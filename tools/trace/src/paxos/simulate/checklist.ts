@@ -28,7 +28,7 @@ export function concludeRuns(
       name: 'the other seeds',
     } as const;
     checklist.add(others);
-    checklist.waive(others, 'other-shards');
+    checklist.remark(others, 'other-shards');
   }
   return checklist.conclude();
 }
@@ -47,7 +47,7 @@ export function concludeReplay(checklist: Checklist, replayed: Replayed): Conclu
   checklist.add(savedRun);
   if (failure !== undefined) checklist.fail(savedRun);
   else if (applied === 0) checklist.leaveUndecided(savedRun, skippedText(replayed));
-  else if (applied < saved) checklist.waive(savedRun, 'skipped-moves', skippedText(replayed));
+  else if (applied < saved) checklist.remark(savedRun, 'skipped-moves', skippedText(replayed));
   else checklist.pass(savedRun, { unit: 'requested steps', count: applied });
   return checklist.conclude();
 }

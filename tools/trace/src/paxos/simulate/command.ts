@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { finishCheck } from '../../terminal/conclusion.js';
-import { applyHelpText, type CommandRunner, denyHelp } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner, remarkHelp } from '../../terminal/define-command.js';
 import type { SimulateOptions } from './options.js';
 
 const help = `
@@ -26,7 +26,7 @@ synod simulate --log --seeds 1..10000
 synod simulate --replay simulate-7.schedule.ndjson`;
 
 export function addSimulate(simulate: Command, run: CommandRunner): void {
-  applyHelpText(simulate, `${help}\n${denyHelp}`, {
+  applyHelpText(simulate, `${help}\n${remarkHelp}`, {
     seeds: (option) => option.default('1..1000'),
     faults: (option) => option.default('all'),
     learning: (option) => option.choices(['all', 'distinguished', 'set']),

@@ -1,4 +1,4 @@
-import { type Checklist, type Conclusion, denyWaivers } from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, settle } from '@synod/checklist/internal';
 import { type CoverageReport, missedThresholds } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { type Protocol, replay } from '@synod/simulator';
@@ -58,7 +58,7 @@ export async function simulateCommand(
         );
   const coverage = failure === undefined ? await mergeCoverage(plan, outcome) : undefined;
   const missed = decideThreshold(checklist, outcome.stopped ? undefined : coverage, options.minStates);
-  const conclusion = denyWaivers(concludeRuns(checklist, simulated), options);
+  const conclusion = settle(concludeRuns(checklist, simulated), options);
   printOutcome({ ...simulated, plan, failure, coverage, conclusion }, options, colours(options.color));
   for (const message of missed) console.error(`synod: ${message}`);
   return conclusion;

@@ -1,4 +1,4 @@
-import { type DenyOption } from '@synod/checklist/internal';
+import { type RemarkOptions } from '@synod/checklist/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { chooseModels, type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type Cluster, clusterOf, type LearningMode, type Timing } from '@synod/roles';
@@ -8,7 +8,7 @@ import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
 import type { ShardReport } from '@synod/validate';
 import type { Shard } from '@synod/validate/internal';
 
-export interface SimulateOptions extends DenyOption {
+export interface SimulateOptions extends RemarkOptions {
   readonly seeds: string;
   readonly shard?: Shard;
   readonly faults: string;

@@ -1,4 +1,4 @@
-import { type Checklist, type Conclusion, denyWaivers, uncheckedLines } from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, settle, uncheckedLines } from '@synod/checklist/internal';
 import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
 import { counted } from '@synod/tla/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
@@ -51,7 +51,7 @@ export function printReplay(
   const { failure, specification } = result;
   const replayed = { saved: moves.length, applied: schedule.moves.length, failure };
   const { saved, applied } = replayed;
-  const conclusion = denyWaivers(concludeReplay(checklist, replayed), { deny });
+  const conclusion = settle(concludeReplay(checklist, replayed), { deny });
   if (json === true) {
     const counts = { moves: applied, of: saved, reproduced: applied > 0 && applied === saved };
     console.log(

@@ -90,7 +90,7 @@ describe('a process that took no step', () => {
       expect((await check({ ...others, 'a.log': line })).verdict).toBe('could not tell');
       const { verdict, executions } = await check({ ...others, 'a.log': start + line });
       const isTornKitLine = others === promises && line.startsWith('{');
-      const isListed = executions[0]?.unchecked?.some(({ waiver }) => waiver === 'not-strict') === true;
+      const isListed = executions[0]?.unchecked?.some(({ waiver }) => waiver === 'skipped-lines') === true;
       expect([verdict, isListed]).toEqual(isTornKitLine ? ['conforms', true] : ['could not tell', false]);
     });
 

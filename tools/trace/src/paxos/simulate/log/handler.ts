@@ -1,4 +1,4 @@
-import { Checklist, type Conclusion, denyWaivers } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, settle } from '@synod/checklist/internal';
 import { type LogProtocol, logScheduleText, replayLog, shrinkLog, simulateLog } from '@synod/simulator';
 import { colours } from '../../../terminal/display.js';
 import { readLogScheduleFile } from '../../schedule-file.js';
@@ -54,7 +54,7 @@ export async function simulateLogCommand(
   const { failedSeed } = simulated.outcome;
   const failure =
     failedSeed === undefined ? undefined : shrinkAndSave(plan, failedSeed, options.save, protocol);
-  const conclusion = denyWaivers(concludeRuns(new Checklist(), simulated), options);
+  const conclusion = settle(concludeRuns(new Checklist(), simulated), options);
   printLogResult({ ...simulated, plan, failure, conclusion }, options, colours(options.color));
   return conclusion;
 }

@@ -1,0 +1,141 @@
+/**
+ * There is evidence against the pass, nothing was examined, or a requested check was skipped. A doubt makes the run
+ * inconclusive unless the user allows it. The comments become docs/reference/remarks.md.
+ */
+export const doubts = {
+  /** The model has no states. */
+  'no-states': 'the model has no states',
+  /** The check is true by its form, or every violation needs a condition that never occurs. See [Vacuous passes](vacuity.md). */
+  'cannot-fail': 'it cannot fail in this model',
+  /**
+   * Every temporal property holds in a model that has no fair behaviour. Usually a constraint ends each behaviour while
+   * a fair action is still enabled.
+   */
+  'no-fair-behaviour': 'the model has no fair behaviour',
+  /** Every step maps to a stuttering step of the abstract specification, so the refinement says nothing about its actions. */
+  'no-abstract-step': 'the abstract specification never takes a step',
+  /** A `PROPERTY` is a state predicate that is false in a later state. List it under `INVARIANT`, or write `[]P`. */
+  'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
+  /** A theorem claims an invariant that the cfg file omits, and that is false in a reachable state. */
+  'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
+  /** An action uses an operator such as `RandomElement`, so an exhaustive search saw only one of its outcomes. */
+  'random-choice': 'only one outcome of a random choice was tried',
+  /**
+   * The log of a trace specification is empty. If no behaviour consumes a log that has records, that is a violation,
+   * which the same name allows.
+   */
+  'unmatched-records': 'no check in the cfg file requires the whole log to match',
+  /** The cfg file assigns a name that the module lacks, or one whose uses are all inside an `INSTANCE`. */
+  'unused-override': 'this entry of the cfg file has no effect',
+  /** The PlusCal translator, which needs Java, was not available, and no checksum ties the algorithm to its translation. */
+  'no-translator': 'the PlusCal algorithm was not compared with its translation',
+  /** The PlusCal option `termination` asks for a check, but the cfg file lacks `PROPERTY Termination`. */
+  'pluscal-option': 'the cfg file does not list the property that this option asks for',
+  /** The specification takes no step in any of the traces, or can take none. */
+  'no-steps': 'the specification takes no step',
+  /** The guard of an action contradicts itself or the types of the variables, so the proof says nothing about that action. */
+  'impossible-action': 'no state satisfies its guard',
+  /** A log, cfg file or module among the arguments is [part of no check](ci-details.md#files-that-are-left-out). Give it a model, or pass it to `--exclude`. */
+  'left-out': 'it is part of no check',
+  /** Lines or files were skipped, values were not compared, or timestamps or clocks show that lines are out of order or missing. */
+  'skipped-lines': 'a part of the trace was not read',
+  /**
+   * OpenTelemetry events whose times are truncated to a millisecond were taken in another order than the file's. Log a
+   * sequence number, and name it in `orderBy`.
+   */
+  'coarse-times':
+    'their timestamps do not order them, and the order in the file was not shown to conform. Log a sequence number, and name it in "orderBy"',
+  /**
+   * A run with `"order": "clock"` conforms, but not in the order in which one of its processes received the events.
+   * Either the program has a bug, or its processes communicate without a clock.
+   */
+  'order-dependent': 'the run conforms in only some of the orders that its clocks allow',
+  /** No run of the command commits an entry or decides a value. */
+  'nothing-to-check': 'the traces have no case to check',
+  /**
+   * A Raft trace has reads, but does not establish the real-time order of its servers' lines, so a stale read can go
+   * unnoticed. Use one file with `"order": "total"`, or fine timestamps with `"order": "interval"`.
+   */
+  'unordered-reads': 'needs one file with "order": "total", or fine timestamps with "order": "interval"',
+  /** A guard reads a parameter that [the event lacks](events-and-values.md#what-is-listed), so a program that ignores the guard would pass. */
+  'dropped-parameter': 'the event lacks a parameter that the guard reads',
+  /** The code of a bundled definition is not shown to be [the same formula](verification.md#comparing-the-formulas) as its TLA+, but no model diverges. */
+  'different-formula': 'the code is not shown to be the same formula as its TLA+',
+  /** In no history of the command does an operation have a result that the model compares. */
+  'no-responses': 'no operation has a known outcome',
+  /** In no history of the command could a read have observed a write. */
+  'unobserved-writes': 'no read could have observed a write',
+  /** Some operations have arguments or results that the model does not read, or lack a result that it needs. */
+  'uncompared-results': 'the model does not compare these results',
+  /** The `step` of a custom model returned null or false, and the history fails if that rejects a result. Only undefined does. */
+  'null-state': 'that is taken as the next state; to reject a result, return undefined',
+  /** An assertion failed, but the code under test or the scenario caught it. That is a violation, unless it is allowed. */
+  'caught-assertion': 'it was caught',
+  /** A task threw an error other than a failed assertion, and the scenario caught it. If it is expected, catch it inside the task. */
+  'caught-failure': 'it was caught or dropped. If it is expected, catch it inside the task',
+  /** A scenario without a specification ends before its tasks do, so an assertion at its end runs too early. */
+  'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
+  /** The tasks ran one after another, or a scenario without a specification has only one schedule. */
+  'no-concurrency':
+    'the scenario has only one schedule. Start callers with spawn(), and mock I/O with pause()',
+} as const;
+
+export type DoubtName = keyof typeof doubts;
+
+export const isDoubt = (name: string | undefined): name is DoubtName => Object.hasOwn(doubts, name ?? '');
+
+export type FrontEnd =
+  'model' | 'trace' | 'drive' | 'equivalence' | 'proof' | 'history' | 'schedules' | 'files' | 'conform';
+
+/** The doubts that each kind of run can raise. `drive` includes `coverage`, and `equivalence` a user's transcription. */
+export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
+  model: [
+    'no-states',
+    'cannot-fail',
+    'no-fair-behaviour',
+    'no-abstract-step',
+    'initial-states-only',
+    'false-theorem',
+    'random-choice',
+    'unmatched-records',
+    'unused-override',
+    'no-translator',
+    'pluscal-option',
+  ],
+  equivalence: [
+    'no-abstract-step',
+    'initial-states-only',
+    'unused-override',
+    'no-translator',
+    'no-steps',
+    'dropped-parameter',
+  ],
+  conform: ['no-abstract-step', 'different-formula'],
+  trace: [
+    'initial-states-only',
+    'unused-override',
+    'no-translator',
+    'no-steps',
+    'skipped-lines',
+    'coarse-times',
+    'order-dependent',
+    'nothing-to-check',
+    'unordered-reads',
+    'dropped-parameter',
+  ],
+  proof: ['initial-states-only', 'no-translator', 'no-steps', 'impossible-action'],
+  schedules: [
+    'initial-states-only',
+    'unused-override',
+    'no-translator',
+    'nothing-to-check',
+    'dropped-parameter',
+    'caught-assertion',
+    'caught-failure',
+    'unawaited-tasks',
+    'no-concurrency',
+  ],
+  drive: ['unused-override', 'no-translator', 'dropped-parameter'],
+  files: ['left-out'],
+  history: ['no-responses', 'unobserved-writes', 'uncompared-results', 'null-state'],
+};
