@@ -41,7 +41,7 @@ describe('real ballots', () => {
 
   it.each([4999, 1_000_000, nanoseconds])('conform: %s', async (b) => {
     const derived = { derived: { votes: { a1: { '#set': [[b, 'x']] } } }, state: { maxVBal: { a1: b } } };
-    const found = await report(traceOf(paxos, [...round(b), derived]), { invariants: true });
+    const found = await report(traceOf(paxos, [...round(b), derived]));
     expect(found).toMatchObject({ verdict: 'conforms', matched: 6 });
     expect(found.ballots).toBe(typeof b === 'number' ? b : undefined);
   });

@@ -44,10 +44,7 @@ it('skipped lines make the result inconclusive if they could affect the verdict'
   const good = { ...trace('consensus.ndjson'), leftOut: [skipped] };
   const bad = { ...trace('consensus-two-values.ndjson'), leftOut: [{ ...skipped, damaged: 2 }] };
   expect(reportTrace(good, model, ['run']).verdict).toBe('conforms');
-  const [strict, damaged] = [
-    reportTrace(good, model, ['run'], { strict: true }),
-    reportTrace(bad, model, ['run']),
-  ];
+  const [strict, damaged] = [reportTrace(good, model, ['run']), reportTrace(bad, model, ['run'])];
   expect([strict.verdict, strict.reason]).toEqual(['could not tell', expect.stringContaining('run: line 2')]);
   expect([damaged.verdict, damaged.reason]).toEqual([
     'could not tell',

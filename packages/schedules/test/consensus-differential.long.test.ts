@@ -42,7 +42,7 @@ it.each(protocols)('agrees with validate on edited runs of $name', async ({ name
     writeFileSync(file, validator.traceText(events));
     runs.set(file, events);
   }
-  const { executions } = await validateTraces([dir], { strict: true });
+  const { executions } = await validateTraces([dir]);
   const eventsOf = ({ files }: TraceReport) => runs.get(files[0]) as readonly LoggedEvent[];
   expect(executions.map((report) => summary(validator.check(eventsOf(report))))).toEqual(
     executions.map(summary),

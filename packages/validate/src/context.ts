@@ -28,8 +28,6 @@ export interface CommandModels {
 
 /** What the command line adds to a validation. None of its functions affects the verdict. */
 export interface ValidationHost extends ModelCatalogue, CommandModels {
-  /** Whether `invariants` applies only to traces that have a cfg file. The report of the others says so. */
-  readonly excusesMissingCfg?: boolean;
   /** Called with the trace files, before they are read. */
   readonly beforeReading?: (files: readonly string[]) => void;
   /** Called for each execution that has been read whole. */
@@ -115,8 +113,8 @@ export function suspicionListener({
 
 /** Returns the options of `reportTrace`. */
 export function reportOptions(
-  { strict, invariants, suggestHidden, shrink }: Settings,
+  { invariants, suggestHidden, shrink }: Settings,
   search: SearchOptions,
 ): ReportOptions {
-  return { ...search, strict, invariants, suggestHidden, shrink };
+  return { ...search, invariants, suggestHidden, shrink };
 }

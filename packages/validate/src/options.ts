@@ -42,9 +42,7 @@ export interface ValidateTracesOptions extends RemarkOptions, ModelOptions {
   readonly shard?: Shard | undefined;
   /** Files in the input directories that are neither validated nor reported as skipped. */
   readonly exclude?: readonly FileReference[] | undefined;
-  /** Makes the result inconclusive if a file or a part of a trace was skipped, or could not be compared. */
-  readonly strict?: boolean | undefined;
-  /** `true` enforces invariants and safety properties, and `false` skips them. The default is lenient: a violated invariant leaves the verdict as it is, and is reported to `onWarning`, or else as a process warning. */
+  /** `false` skips the invariants and safety properties of the cfg file. */
   readonly invariants?: boolean | undefined;
   /** On a divergence, searches for an unrecorded action that would make the trace conform. */
   readonly suggestHidden?: boolean | undefined;
@@ -81,7 +79,6 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   perDirectory: 'boolean',
   shard: ['{ index, count } with integers 1 <= index <= count', isShard],
   exclude: 'paths',
-  strict: 'boolean',
   ...remarkOptionKinds,
   invariants: 'boolean',
   suggestHidden: 'boolean',

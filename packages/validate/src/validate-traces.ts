@@ -1,19 +1,18 @@
-import { type Conclusion, settle } from '@synod/checklist/internal';
+import { allowancesOf, type Conclusion, settle } from '@synod/checklist/internal';
 import { openProject } from '@synod/models/internal';
 import { segmentName } from '@synod/monitors/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { type Input, openInput } from '@synod/tla/node/internal';
 import {
+  applyRemarks,
   concludeTrace,
-  denyInReport,
   reportedVerdicts,
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import { validateInputs } from './choose/engines.js';
 import { concludeReports } from './conclude/conclude.js';
-import { excuseIdleRuns } from './conclude/idle-runs.js';
-import { isGraphWithoutCfg } from './conclude/missing-cfg.js';
+import { excuseIdleRuns, isPartial } from './conclude/idle-runs.js';
 import { withSkippedArchives } from './conclude/skipped-archives.js';
 import {
   type EngineContext,
@@ -26,7 +25,7 @@ import { type ClassifiedInput, classify, withDeadline, withEmptyLogs } from './f
 import { groupByDirectory } from './find/runs.js';
 import { asSkipped, assertDivisible, filesOfShard, runsOfShard } from './find/shard.js';
 import { skippedByName, type TraceFiles, traceFiles } from './find/trace-files.js';
-import { assertValidOptions, type Settings, settingsOf, type ValidateTracesOptions } from './options.js';
+import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
 import type { Shard, ValidateTracesResult } from './result.js';
 import { mapBatched } from './run/batched.js';
 import { loadMapping } from './run/executions.js';
@@ -38,9 +37,6 @@ import { followDirectories, followsDirectories, rejectFollowedSegment } from './
  * The traces of `synod serve --trace` need no specification. A trace that cannot be read or decided has a report with
  * the verdict `could not tell`.
  *
- * **The default is lenient:** a trace that violates an invariant still conforms, and causes only a warning. Pass
- * `{ strict: true, invariants: true }` for the verdict of `synod check`.
- *
  * @param paths trace files and directories; `-` is standard input
  * @throws InputError if the options are invalid, a directory has no traces, or the specification cannot be opened
  */
@@ -49,24 +45,7 @@ export async function validateTraces(
   options: ValidateTracesOptions = {},
 ): Promise<ValidateTracesResult> {
   const { conclusion, ...found } = await concludeTraces(paths, options);
-  warnOfViolations(found.executions, settingsOf(options));
   return { verdict: reportedVerdicts[conclusion.verdict], ...found, unchecked: conclusion.unchecked };
-}
-
-/** A caller who reads only the verdict would not learn of a violation that the default tolerates. */
-function warnOfViolations(
-  reports: readonly TraceReport[],
-  { invariants, onWarning, follow }: Settings,
-): void {
-  if (invariants !== undefined || (follow === true && onWarning !== undefined)) return;
-  const violation = reports
-    .flatMap((report) => report.invariants ?? [])
-    .find(({ status }) => status === 'violated');
-  if (violation === undefined) return;
-  const message = `${violation.message}. Pass "invariants: true" to fail such a trace, or "invariants: false" to skip the check.`;
-  if (onWarning === undefined)
-    process.emitWarning(message, { type: 'SynodWarning', code: 'invariant-violated' });
-  else onWarning(message);
 }
 
 /** The reports of a validation, and the conclusion that follows from them. */
@@ -80,9 +59,7 @@ export async function concludeTraces(
   given: ValidateTracesOptions,
   host?: ValidationHost,
 ): Promise<ConcludedTraces> {
-  const asked = settingsOf(given);
-  const isExcused = host?.excusesMissingCfg === true && asked.invariants === true && isGraphWithoutCfg(asked);
-  const options = isExcused ? settingsOf({ ...given, invariants: undefined }) : asked;
+  const options = settingsOf(given);
   if (!Array.isArray(paths) || paths.length === 0 || !paths.every(isPath))
     rejectOptions('validateTraces expects a non-empty array of paths or file URLs');
   const found = await validatePaths(paths.map(pathOf), {
@@ -91,14 +68,15 @@ export async function concludeTraces(
     progress: options.onProgress ?? (() => {}),
     host: host ?? { openProject: () => openProject(options.project) },
   }).then(excuseIdleRuns);
-  const executions = found.executions.map((report) => denyInReport(report, options));
-  const conclusion = concludeReports(
-    found.executions,
-    found.skippedFiles,
-    options.strict === true,
-    found.shard,
+  const executions = found.executions.map((report) => applyRemarks(report, options));
+  const conclusion = concludeReports(executions, found.skippedFiles, found.shard);
+  const ofModels = allowancesOf(
+    'trace',
+    executions.flatMap(({ allowed = [] }) => allowed),
   );
-  return { ...found, executions, conclusion: settle(conclusion, options) };
+  // The other shards may need an allowance that this one does not.
+  const judged = isPartial(found) ? [] : [...(options.allow ?? []), ...ofModels];
+  return { ...found, executions, conclusion: settle(conclusion, options, judged) };
 }
 
 function isPath(path: unknown): boolean {

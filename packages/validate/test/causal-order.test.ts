@@ -49,7 +49,7 @@ describe.each([2, 5100])('a causal run with %i tickets', (count) => {
   });
 
   it.each([
-    ['diverges', { invariants: true }],
+    ['diverges', {}],
     ['conforms', { invariants: undefined, timeoutMs: 1e6 }],
   ])('%s with an invariant that only one pass violates: %o', async (verdict, options) => {
     const report = await check({ run: [header('causal'), ...tickets(count, true, 'Sneak')] }, options);

@@ -86,7 +86,7 @@ it('reads a rotated log as one', async () => {
 });
 
 it('infers the servers, and needs no model', async () => {
-  expect(await check({ 'run.ndjson': trace(correct) }, { strict: true })).toMatchObject({
+  expect(await check({ 'run.ndjson': trace(correct) })).toMatchObject({
     verdict: 'conforms',
     against: 'voters a, b, c',
     events: correct.length,
@@ -162,9 +162,7 @@ describe('the order of the lines', () => {
       verdict: 'conforms',
       warnings: [expect.stringContaining('CommitRule')],
     });
-    expect(await check(files(earlyCommit), { ...together, strict: true })).toMatchObject(
-      inconclusive('timestamps'),
-    );
+    expect(await check(files(earlyCommit), { ...together })).toMatchObject(inconclusive('timestamps'));
   });
 
   it('refuses "causal", unless another file of the run says "clock"', async () => {
@@ -411,8 +409,7 @@ describe('no pass for what was not checked', () => {
   });
 
   it("a voter's file is missing", async () => {
-    const run = (servers: string[]) =>
-      check(split(parse(elected), servers, three), { ...together, strict: true });
+    const run = (servers: string[]) => check(split(parse(elected), servers, three), { ...together });
     expect(await run(['a', 'b'])).toMatchObject(inconclusive('no lines of c'));
     expect(await run(abc)).toMatchObject({ verdict: 'conforms' });
   });

@@ -24,7 +24,7 @@ export async function reportsOf(runs: object[][], options: Partial<ValidateTrace
   });
   const dir = writeFiles(Object.fromEntries(files));
   const paths = files.map(([name]) => join(dir, name));
-  return (await validateTraces(paths, { invariants: true, ...options })).executions;
+  return (await validateTraces(paths, { ...options })).executions;
 }
 
 export async function verdictsOf(runs: object[][], options: Partial<ValidateTracesOptions>) {

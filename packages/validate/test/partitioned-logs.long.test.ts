@@ -81,7 +81,7 @@ it('does not pass a log with a line that it cannot map', async () => {
 it.each<[string, string, ValidateTracesOptions]>([
   ['diverges', 'Ship:b', {}],
   ['diverges', 'Pay:a Ship:a Ship:a', {}],
-  ['diverges', 'Pay:b', { invariants: true }],
+  ['diverges', 'Pay:b', {}],
   ['could not tell', 'Pay Ship:b', {}],
   ['could not tell', 'Lose:b', {}],
 ])('follows a log until it %s: %s %j', async (verdict, steps, extra) => {

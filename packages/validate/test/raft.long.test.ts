@@ -62,7 +62,7 @@ describe('a trace of Raft without a model', () => {
   it('lists the constants that were inferred', async () => {
     const header = { constants: { Server: ['s1', 's2', 's3'] } };
     const steps = [...elected(7), ...proposals, 'AppendEntries s2 7 3'];
-    expect(await validate(steps, { invariants: true }, header)).toMatchObject({
+    expect(await validate(steps, {}, header)).toMatchObject({
       verdict: 'conforms',
       warnings: ['inferred constants: Quorum = the majorities of Server; Term = [7]; MaxLen = 3'],
     });

@@ -26,7 +26,7 @@ Small == last < 1000000
     ],
   }),
 };
-const partitioned = { spec: 'Meter.tla', map: 'map.json', invariants: true, timeoutMs: 3_600_000 };
+const partitioned = { spec: 'Meter.tla', map: 'map.json', timeoutMs: 3_600_000 };
 
 function validateInSmallHeap(
   logs: Record<string, string>,

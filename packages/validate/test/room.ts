@@ -39,8 +39,6 @@ export function validateRoom(
   return validateTraces(paths, {
     spec: write('Room.tla', module),
     map,
-    strict: true,
-    invariants: true,
     ...options,
   });
 }

@@ -50,7 +50,6 @@ export function createShop(message: string, fields: object = {}): Shop {
   return {
     path,
     write: (name, content) => writeFileSync(path(name), content),
-    validate: (name, options) =>
-      validateTraces([path(name)], { spec, map, strict: true, invariants: true, ...options }),
+    validate: (name, options) => validateTraces([path(name)], { spec, map, ...options }),
   };
 }

@@ -44,8 +44,8 @@ it('lists the files of a directory that it skips, and does not pass with them if
     skippedFiles: [{ file: notes }],
     unchecked: expect.arrayContaining([expect.objectContaining({ name: notes, waiver: 'skipped-lines' })]),
   });
-  expect((await validateTraces([dir], { strict: true })).verdict).toBe('could not tell');
-  expect((await validateTraces([dir], { strict: true, exclude: [notes] })).verdict).toBe('conforms');
+  expect((await validateTraces([dir])).verdict).toBe('could not tell');
+  expect((await validateTraces([dir], { exclude: [notes] })).verdict).toBe('conforms');
 });
 
 it('is inconclusive if a trace is missing or has no events', async () => {
@@ -66,7 +66,7 @@ it('lists an inconclusive trace with its reason', async () => {
 });
 
 it('cannot enforce invariants on a graph without its module', async () => {
-  const options = { graph: file('traces/tlc/MCConsensus'), invariants: true };
+  const options = { graph: file('traces/tlc/MCConsensus') };
   expect((await validateTraces([good], options)).verdict).toBe('could not tell');
   const spec = file('specs/MCConsensus.tla');
   expect((await validateTraces([good], { ...options, spec })).verdict).toBe('conforms');

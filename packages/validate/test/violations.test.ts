@@ -73,7 +73,7 @@ async function validateLines(
 ): Promise<TraceReport> {
   const cfg = write('Stock.cfg', 'CONSTANT Item = {"bolt", "nut"} INIT Init NEXT Next', checks);
   const trace = write('trace.ndjson', ...lines.map((line) => JSON.stringify(line)));
-  const { executions } = await validateTraces([trace], { spec, cfg, invariants: true, ...options });
+  const { executions } = await validateTraces([trace], { spec, cfg, ...options });
   return executions[0] as TraceReport;
 }
 

@@ -40,7 +40,7 @@ describe.skipIf(browsers[0].path === undefined)('a run of the Paxos kit', () => 
     return page;
   }
 
-  it.each(['validate --strict --html', 'page --out', 'drop'])('is shown whole by %s', async (command) => {
+  it.each(['validate --html', 'page --out', 'drop'])('is shown whole by %s', async (command) => {
     const page = await show(command, { 'bad.ndjson': ignoredVote(100) });
     await expectText(page, 'line 605 of 667');
     await expectText(page, 'show 591 steps');

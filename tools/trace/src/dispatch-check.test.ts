@@ -3,8 +3,6 @@ import { temporaryDir } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { dispatchCheck } from './dispatch-check.js';
 
-const strict = 'validate --strict --invariants';
-
 it.each([
   ['check', 'check'],
   ['check MCPaxosTiny MCVoting --junit report.xml', 'check'],
@@ -13,16 +11,16 @@ it.each([
   ['check Small.cfg --limit 5', 'check'],
   ['check Lock.tla --cfg Small.cfg', 'explore'],
   ['check --timeout 5 specs/Lock.tla', 'explore'],
-  ['check --spec Lock.tla run.ndjson', strict],
-  ['check - --spec Lock.tla', strict],
-  ['check app.log', strict],
-  ['check runs', strict],
-  ['check missing', strict],
-  ['check ./MCPaxosTiny', strict],
+  ['check --spec Lock.tla run.ndjson', 'validate'],
+  ['check - --spec Lock.tla', 'validate'],
+  ['check app.log', 'validate'],
+  ['check runs', 'validate'],
+  ['check missing', 'validate'],
+  ['check ./MCPaxosTiny', 'validate'],
   // Neither may fall back to the bundled models, which would pass.
-  ['check missing --together', strict],
-  ['check --spec Lock.tla', strict],
-  ['--no-color check -- -odd.ndjson', strict],
+  ['check missing --together', 'validate'],
+  ['check --spec Lock.tla', 'validate'],
+  ['--no-color check -- -odd.ndjson', 'validate'],
 ])('synod %s runs %s', async (call, target) => {
   const cwd = process.cwd();
   process.chdir(temporaryDir());

@@ -17,9 +17,7 @@ export async function dispatchCheck(args: readonly string[]): Promise<Dispatch> 
   const { command } = plan ?? (request as Pick<Plan, 'command'>);
   const typed = findCommandName(args);
   const position = args.findIndex((word, index) => word === typed && args[index - 1] !== '--project');
-  const hasTraces = command === 'validate' || 'ownTraces' in request;
-  const implied = typed === 'check' && hasTraces ? ['--strict', '--invariants'] : [];
-  return { args: args.toSpliced(position, 1, command, ...implied), plan };
+  return { args: args.toSpliced(position, 1, command), plan };
 }
 
 /** Hands the plan to the handler of the command that runs. */

@@ -194,7 +194,7 @@ const frontEnds = {
   explore: (dir, fault) => command(dir, fault, ['explore', 'Dial.tla'], ['--limit', '1']),
   validate: (dir, fault) => command(dir, fault, ['validate', 'run.ndjson', ...spec], ['--max-frontier', '0']),
   enforcing: (dir, fault) =>
-    command(dir, fault, ['validate', 'run.ndjson', ...spec, '--invariants'], ['--max-frontier', '0']),
+    command(dir, fault, ['validate', 'run.ndjson', ...spec], ['--max-frontier', '0']),
   async action(dir, { deny = [] }) {
     const inputs = { traces: '**/*.ndjson', spec: 'Dial.tla', deny: deny.join() };
     const job = { dir, env: { RUNNER_TEMP: join(dir, 'runner') }, inputs, skippedStep: 'Install synod' };

@@ -16,11 +16,11 @@ describe.each([
 ])('invariants with the engine %s', (_, target) => {
   it.each(invariantCases)('$title', ({ header: headerFields, events, verdict, reason: message = '' }) => {
     const trace = traceOfLines({ ...header, ...headerFields }, events);
-    const enforced = reportTrace(trace, target, ['run'], { invariants: true });
+    const enforced = reportTrace(trace, target, ['run']);
     expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(message)]);
     for (const { status, explanation } of enforced.invariants ?? [])
       expect(explanation?.conjuncts.length).toBe(status === 'violated' ? 1 : undefined);
-    expect(reportTrace(trace, target, ['run'], { strict: true })).toMatchObject({
+    expect(reportTrace(trace, target, ['run'])).toMatchObject({
       verdict: 'conforms',
       warnings: message === '' ? [] : [enforced.reason],
     });
@@ -31,7 +31,7 @@ describe.each([
 it('is inconclusive if an enforced invariant cannot be evaluated', async () => {
   const partial = await modelOfText(tillModule, 'INIT Init NEXT Next INVARIANT Partial');
   const trace = traceOfLines({ ...header, init: { cash: 10 } }, [{ action: 'Pay', params: [1] }]);
-  expect(reportTrace(trace, partial, ['run'], { invariants: true })).toMatchObject({
+  expect(reportTrace(trace, partial, ['run'])).toMatchObject({
     verdict: 'could not tell',
     reason: expect.stringContaining('run:2: invariant Partial could not be checked'),
   });
@@ -39,9 +39,7 @@ it('is inconclusive if an enforced invariant cannot be evaluated', async () => {
 
 it('is inconclusive if invariants are enforced but the model does not provide them', () => {
   const bare = { ...model, onDemand: undefined, space: { ...model.space, invariants: undefined } };
-  expect(reportTrace(traceOfLines(header, [overdraw]), bare, ['run'], { invariants: true }).verdict).toBe(
-    'could not tell',
-  );
+  expect(reportTrace(traceOfLines(header, [overdraw]), bare, ['run']).verdict).toBe('could not tell');
 });
 
 it.each([
@@ -49,7 +47,7 @@ it.each([
   ['the explanation fails', { ...checks, root: 'Missing' }],
 ])('keeps the verdict, the event and the variables if %s', (_, broken) => {
   const target = { ...model, onDemand: undefined, space: { ...model.space, checks: broken } };
-  const report = reportTrace(traceOfLines(header, [overdraw]), target, ['run'], { invariants: true });
+  const report = reportTrace(traceOfLines(header, [overdraw]), target, ['run']);
   expect(report.verdict).toBe('diverges');
   expect(report.invariants?.[0]?.explanation).toMatchObject({
     event: { text: 'Pay(3)' },
@@ -60,7 +58,7 @@ it.each([
 });
 
 it('fails toConformTo if invariants are enforced', () => {
-  expect(() => expect([header, overdraw]).toConformTo(model, { invariants: true })).toThrow(
+  expect(() => expect([header, overdraw]).toConformTo(model)).toThrow(
     /NeverNegative is violated.*Pay\(3\).*false: cash >= 0 .*Till.tla:8.*cash = -1, changed from 2/s,
   );
 });

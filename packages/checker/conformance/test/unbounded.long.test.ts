@@ -99,7 +99,7 @@ describe('checkTrace', () => {
   it('does not compare a constant of the header with an infinite set', () => {
     const trace = traceOfLines({ ...header, constants: { Amount: [1] } }, [{ action: 'Pay', params: [1] }]);
     expect(reportTrace(trace, bank, ['run']).warnings.join()).toContain('constants.Amount is not compared');
-    expect(reportTrace(trace, bank, ['run'], { strict: true }).verdict).toBe('could not tell');
+    expect(reportTrace(trace, bank, ['run']).verdict).toBe('could not tell');
   });
 });
 

@@ -17,9 +17,7 @@ describe.each([
     expect(report.warnings.map((text) => text.split(': {} is a wildcard')[0])).toEqual(
       warning ? [warning] : [],
     );
-    expect(reportTrace(trace, target, ['run'], { strict: true }).verdict).toBe(
-      warning ? 'could not tell' : verdict,
-    );
+    expect(reportTrace(trace, target, ['run']).verdict).toBe(warning ? 'could not tell' : verdict);
   });
 });
 

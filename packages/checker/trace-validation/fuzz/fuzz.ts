@@ -12,7 +12,6 @@ import { type FuzzCounts, fuzzFiles, fuzzTraces } from '../../state-space/test/g
 import { fuzzExecutions } from '../test/trace-fuzz.js';
 
 const { values } = parseArgs({
-  strict: false,
   options: { runs: { type: 'string', default: '100000' }, seed: { type: 'string', default: '1' } },
 });
 const [runs, seed] = [Number(values.runs), Number(values.seed)];

@@ -70,11 +70,10 @@ export {
 } from './read/stream.js';
 export {
   concludeTrace,
-  denyInReport,
   type MatchReport,
   recordTrace,
   reportedVerdicts,
-  strictReasons,
+  skippedReasons,
   validatePolicy,
 } from './report/conclude-trace.js';
 export { divergenceOf } from './report/divergence.js';
@@ -105,6 +104,7 @@ export type {
   TraceReport,
   ViolationReport,
 } from './report/report.js';
+export { applyRemarks, hingesOnRemarks, settleReport } from './report/settle-report.js';
 export { Activity } from './run/activity.js';
 export { createRunValidator } from './run/by-order.js';
 export {
@@ -114,7 +114,7 @@ export {
   reportInMemory,
   reportTrace,
 } from './run/check-trace.js';
-export { invariantNames, planRun } from './run/plan.js';
+export { planRun } from './run/plan.js';
 export {
   inconclusiveVerdict,
   type ModelValidation,

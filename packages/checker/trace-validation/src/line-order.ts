@@ -57,15 +57,15 @@ export function lineOrderWarnings(trace: Trace): readonly string[] {
   return checker.warnings;
 }
 
-/** Under `--strict`, why a divergence is inconclusive: it may be due to the order of the lines. */
-export function lineOrderReason(
-  {
-    trace,
-    summary,
-  }: { readonly trace: Trace; readonly summary?: { readonly orderWarnings: readonly string[] } | undefined },
-  { strict }: { readonly strict?: boolean | undefined },
-): string | undefined {
-  return strict === true ? (summary?.orderWarnings ?? lineOrderWarnings(trace))[0] : undefined;
+/** Why a divergence is inconclusive: it may be due to the order of the lines. */
+export function lineOrderReason({
+  trace,
+  summary,
+}: {
+  readonly trace: Trace;
+  readonly summary?: { readonly orderWarnings: readonly string[] } | undefined;
+}): string | undefined {
+  return (summary?.orderWarnings ?? lineOrderWarnings(trace))[0];
 }
 
 function describe({ place }: TraceEvent, { place: later }: TraceEvent, isByTime: boolean): string {

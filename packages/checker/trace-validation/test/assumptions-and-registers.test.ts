@@ -18,7 +18,7 @@ Next == Arm \/ Fire
 
 const eventsOf = (run: string) => run.split(' ').map((action) => ({ action }));
 const traceOf = (run: string) => traceOfLines({ trace: 1, spec: 'M' }, eventsOf(run));
-const options = { strict: true, invariants: true };
+const options = {};
 
 describe('an ASSUME', () => {
   it.each([

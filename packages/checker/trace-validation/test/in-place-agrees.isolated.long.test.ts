@@ -158,7 +158,7 @@ it.each([
         : partitionedTrace(header, [legalEvents(rng), faultyEvents(rng), faultyEvents(rng)]);
     const report = () =>
       JSON.stringify(
-        reportTrace(trace, model, ['run'], { invariants: true }),
+        reportTrace(trace, model, ['run']),
         (name, value) => (name === 'seconds' ? 0 : value),
         1,
       );

@@ -32,9 +32,7 @@ async function validate(length: number, eventAt: (index: number) => object | und
   const model = await modelOfText(text, `INIT Init NEXT Next INVARIANT AuthorsExist ${checks}`);
   const events = Array.from({ length }, (_, i) => eventAt(i) ?? { action: 'Tick' });
   const { mock } = vi.spyOn(InPlaceEngine.prototype, 'run').mockClear();
-  const report = reportTrace(traceOfLines({ trace: 1, spec: 'M' }, events), model, ['run'], {
-    invariants: true,
-  });
+  const report = reportTrace(traceOfLines({ trace: 1, spec: 'M' }, events), model, ['run'], {});
   const counts = { accepted: 0, wasted: 0 };
   mock.calls.forEach(
     ([, block], i) => (counts[mock.results[i]?.value ? 'accepted' : 'wasted'] += block.length),

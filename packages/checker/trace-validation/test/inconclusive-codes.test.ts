@@ -13,12 +13,12 @@ NoTails == side # "tails"
 
 const toss = (id: number) => ({ do: 'Toss', id });
 const partitioned = { partitionBy: '$.id' };
-const enforced = { invariants: true };
+const enforced = {};
 
 it.each([
   ['invariant', 'an undecided invariant', {}, [toss(1)], enforced],
   ['invariant', 'it and a waived line', {}, [toss(1), {}], enforced],
-  ['unchecked', 'it and a line that must not be skipped', {}, [toss(1), {}], { ...enforced, strict: true }],
+  ['unchecked', 'it and a line that must not be skipped', {}, [toss(1), {}], { ...enforced }],
   ['unchecked', 'a denied waiver of it', {}, [toss(1)], { deny: ['not-enforced'] }],
   ['invariant', 'it in one instance', partitioned, [toss(1)], enforced],
   ['unchecked', 'it in two instances', partitioned, [toss(1), toss(2)], enforced],

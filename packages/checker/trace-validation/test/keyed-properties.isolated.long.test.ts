@@ -73,7 +73,7 @@ it('a property for each key fails where its written-out conjunction does', async
     for (let run = 0; run < 3; run++) {
       const trace = traceOfLines(header, legalEvents(rng));
       const [actual, expected = ''] = models.map((model) => {
-        const { verdict, invariants = [] } = reportTrace(trace, model, ['run'], { invariants: true });
+        const { verdict, invariants = [] } = reportTrace(trace, model, ['run']);
         return [verdict, ...invariants.map(({ message }) => message)].join();
       });
       expect(actual, body).toBe(expected);

@@ -33,7 +33,7 @@ function eventsOf(calls: readonly Call[]): readonly object[] {
 }
 
 function check(calls: readonly Call[], options: SearchOptions = {}): TraceReport {
-  return reportTrace(traceOfLines(header, eventsOf(calls)), model, ['run'], { ...options, invariants: true });
+  return reportTrace(traceOfLines(header, eventsOf(calls)), model, ['run'], { ...options });
 }
 
 const handover: readonly Call[] = [
@@ -141,12 +141,12 @@ it.each([
     clock: clocks[i],
   }));
   const trace = traceOfLines({ ...header, order: 'clock' }, events);
-  expect(reportTrace(trace, model, ['run'], { invariants: true }).verdict).toBe(verdict);
+  expect(reportTrace(trace, model, ['run']).verdict).toBe(verdict);
 });
 
 it('finds an order for an instance of a partitioned log', () => {
   const reportOf = (calls: readonly Call[]): TraceReport =>
-    reportTrace(partitionedTrace(header, [eventsOf(calls)]), model, ['run'], { invariants: true });
+    reportTrace(partitionedTrace(header, [eventsOf(calls)]), model, ['run']);
   expect(reportOf(handover).verdict).toBe('conforms');
   expect(reportOf(intrusion).instances).toMatchObject({
     diverging: 1,

@@ -43,5 +43,5 @@ export async function validateLock(
   invariants = false,
 ): Promise<TraceReport> {
   const mapping = readMapping(mappingText({ spec: 'Lock', ...fields }), 'm.json');
-  return reportTrace(await readMappedLog(mapping, source), lock, [source.file], { strict: true, invariants });
+  return reportTrace(await readMappedLog(mapping, source), lock, [source.file], { invariants });
 }

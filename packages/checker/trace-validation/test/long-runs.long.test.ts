@@ -11,9 +11,7 @@ async function reportOf(body: string, header: object, events: readonly object[],
     `---- MODULE M ----\nEXTENDS Integers\n${body}\n====`,
     `INIT Init NEXT Next ${checks}`,
   );
-  return reportTrace(traceOfLines({ trace: 1, spec: 'M', ...header }, events), model, ['run'], {
-    invariants: true,
-  });
+  return reportTrace(traceOfLines({ trace: 1, spec: 'M', ...header }, events), model, ['run'], {});
 }
 
 const eventsOf = (create: (index: number) => object) => Array.from({ length }, (_, index) => create(index));

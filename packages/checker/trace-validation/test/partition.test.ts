@@ -53,7 +53,7 @@ describe('a partitioned log', () => {
       {},
       ...steps('Place:19 Ship:17 Pay:19 Ship:18 Ship:19'),
     ];
-    const found = await report(fields, lines, { strict: true });
+    const found = await report(fields, lines);
     expect(found).toMatchObject({
       verdict: 'diverges',
       events: 8,
@@ -86,7 +86,7 @@ describe('a partitioned log', () => {
     const message =
       'log:7: invariant NoRefund is violated at this event (instance b), and in 1 other instance';
     expect(await report(fields, lines)).toMatchObject({ verdict: 'conforms', warnings: [message] });
-    expect(await report(fields, lines, { invariants: true })).toMatchObject({
+    expect(await report(fields, lines)).toMatchObject({
       verdict: 'diverges',
       instances: { diverging: 2, reports: [{ key: 'b' }, { key: 'c' }] },
     });
@@ -114,9 +114,7 @@ describe('a partitioned log', () => {
     const text = "---- MODULE Spec ----\nVARIABLE f\nInit == f = [a |-> 0]\nNext == f' = f\n====";
     const map = { partitionBy: '$.id', lines: [{ state: { f: '$.f' } }] };
     const trace = await traced(map, { id: 1, f: { a: 0 } }, { id: 2, f: {} });
-    const found = reportTrace(trace, await modelOfText(text, 'INIT Init NEXT Next'), ['log'], {
-      strict: true,
-    });
+    const found = reportTrace(trace, await modelOfText(text, 'INIT Init NEXT Next'), ['log'], {});
     expect(found).toMatchObject({ verdict: 'could not tell', reason: expect.stringContaining('log:2') });
   });
 
@@ -188,7 +186,7 @@ describe('a key', () => {
 
   it.each([undefined, null, '', [], { a: 1 }, 1e21])('that is %j makes the event unreadable', async (id) => {
     const lines = [...steps('Place:a'), { do: 'Pay', id }];
-    expect(await report(fields, lines, { strict: true })).toMatchObject({
+    expect(await report(fields, lines)).toMatchObject({
       verdict: 'could not tell',
       skippedLines: [{ lines: [2] }],
       warnings: [expect.stringContaining('no key for "partitionBy"')],
@@ -204,7 +202,7 @@ describe('a key', () => {
         { DO: 'Place', MESSAGE: 'é' },
         { DO: 'Place', MESSAGE },
       ];
-      expect(await report(map, lines, { strict: true })).toMatchObject({
+      expect(await report(map, lines)).toMatchObject({
         verdict: 'could not tell',
         warnings: [expect.stringContaining('not valid UTF-8')],
       });
@@ -215,7 +213,7 @@ describe('a key', () => {
     'without a value in logfmt makes the event unreadable: %j',
     async (extra) => {
       const lines = ['do=Place id=true retried', 'do=Pay id'];
-      expect(await report({ ...fields, format: 'logfmt', ...extra }, lines, { strict: true })).toMatchObject({
+      expect(await report({ ...fields, format: 'logfmt', ...extra }, lines)).toMatchObject({
         verdict: 'could not tell',
         skippedLines: [{ lines: [2] }],
         warnings: [expect.stringContaining('$.id has no value')],
@@ -289,7 +287,7 @@ describe('the order of an instance', () => {
       parts.push(
         await readMappedLog(mapping(map), { ...log(...lines), file: `log${i}`, part: true, counts }),
       );
-    return reportTrace(joinTraces(parts), model, ['log0', 'log1'], { strict: true });
+    return reportTrace(joinTraces(parts), model, ['log0', 'log1']);
   }
   const timed = (text: string): readonly object[] =>
     text.split(' ').map((step) => {
@@ -359,8 +357,7 @@ describe('the order of an instance', () => {
 
   it('is compared with its timestamps', async () => {
     const map = { ...fields, every: { start: '$.t', end: '$.t' } };
-    const verdictOf = async (text: string): Promise<string> =>
-      (await report(map, timed(text), { strict: true })).verdict;
+    const verdictOf = async (text: string): Promise<string> => (await report(map, timed(text))).verdict;
     expect(await verdictOf('Place:a:5 Place:b:1 Pay:b:2')).toBe('conforms');
     expect(await verdictOf('Place:a:5 Place:b:3 Pay:b:2')).toBe('could not tell');
     expect(await verdictOf('Place:a:5 Pay:b:3 Place:b:2')).toBe('could not tell');

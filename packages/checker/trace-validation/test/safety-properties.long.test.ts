@@ -69,8 +69,8 @@ describe('an enforced property', () => {
     const model = await open(`PROPERTY ${name}`);
     const trace = traceOf(events, header);
     const expected = { verdict: 'diverges', reason: expect.stringContaining(reason) };
-    expect(reportTrace(trace, model, ['run'], { invariants: true })).toMatchObject(expected);
-    const { report } = checkTrace(trace, model, ['run'], { invariants: true });
+    expect(reportTrace(trace, model, ['run'])).toMatchObject(expected);
+    const { report } = checkTrace(trace, model, ['run']);
     expect(report).toMatchObject(expected);
     expect(report.invariants?.[0]?.explanation).not.toHaveProperty('unexplained');
     expect(reportTrace(trace, model, ['run'])).toMatchObject({
@@ -89,7 +89,7 @@ describe('an enforced property', () => {
     ['SafeAndLive', [{ name: 'SafeAndLive', waiver: 'finite-trace' }]],
   ])('%s passes a correct trace with a stuttering step', async (names, unchecked) => {
     const trace = traceOf([{ action: 'Reset' }, add(1), { ...add(), state: { n: 2 } }]);
-    const report = reportTrace(trace, await open(`PROPERTY ${names}`), ['run'], { invariants: true });
+    const report = reportTrace(trace, await open(`PROPERTY ${names}`), ['run']);
     expect(report).toMatchObject({ verdict: 'conforms', unchecked });
   });
 
@@ -102,9 +102,7 @@ describe('an enforced property', () => {
       'property NeverShrinks may be violated',
     ],
   ])('%s is inconclusive if it cannot be decided', async (name, events, reason) => {
-    const report = reportTrace(traceOf(events), await open(`PROPERTY ${name}`), ['run'], {
-      invariants: true,
-    });
+    const report = reportTrace(traceOf(events), await open(`PROPERTY ${name}`), ['run'], {});
     expect(report).toMatchObject({ verdict: 'could not tell', reason: expect.stringContaining(reason) });
   });
 
@@ -114,9 +112,7 @@ describe('an enforced property', () => {
   ])('has its own history in each instance of a log', async (k, verdict) => {
     const runs = [[add(1)], [add(-1)], [add(1), add(-1), add(k)]];
     const trace = partitionedTrace({ trace: 1, spec: 'Stock', init: { n: 0 } }, runs);
-    expect(reportTrace(trace, await open('PROPERTY Latched'), ['run'], { invariants: true }).verdict).toBe(
-      verdict,
-    );
+    expect(reportTrace(trace, await open('PROPERTY Latched'), ['run']).verdict).toBe(verdict);
   });
 
   const since = (path: number[], n: number) => (path.includes(n) ? path.slice(path.indexOf(n)) : []);
@@ -145,7 +141,7 @@ describe('an enforced property', () => {
         const safe = paths.filter(isSafe).length;
         const expected = safe === 0 ? 'diverges' : safe === paths.length ? 'conforms' : 'could not tell';
         const trace = traceOf(logged.map(add), starts.length === 1 ? {} : { init: undefined });
-        const { verdict, invariants } = reportTrace(trace, model, ['run'], { invariants: true });
+        const { verdict, invariants } = reportTrace(trace, model, ['run']);
         expect(verdict).toBe(expected);
         expect(invariants?.[0]?.explanation?.unexplained).toBeUndefined();
         seen.add(expected);
@@ -169,7 +165,7 @@ describe('after the first failure along a trace', () => {
   });
 
   it('an evaluation error does not hide a later violation', async () => {
-    const report = reportTrace(trace, await open('INVARIANT Defined NotTwo'), ['run'], { invariants: true });
+    const report = reportTrace(trace, await open('INVARIANT Defined NotTwo'), ['run']);
     expect(report).toMatchObject({
       verdict: 'diverges',
       reason: 'run:4: invariant NotTwo is violated at this event',
@@ -190,7 +186,7 @@ describe('after the first failure along a trace', () => {
       },
     ];
     const late = { ...model, space: { ...model.space, invariants } };
-    const options = { invariants: true, expired: () => isLate };
+    const options = { expired: () => isLate };
     expect(checkTrace(traceOf([add(-1), add(-1), add(2)]), late, ['run'], options).report).toMatchObject({
       verdict: 'diverges',
       unchecked: [{ name: 'NotTwo', status: 'undecided' }],
@@ -199,7 +195,7 @@ describe('after the first failure along a trace', () => {
 
   it('a name that is also a property is reported as the invariant', async () => {
     const model = await open('INVARIANT NotTwo PROPERTY NotTwo');
-    expect(reportTrace(trace, model, ['run'], { invariants: true }).reason).toContain('invariant NotTwo');
+    expect(reportTrace(trace, model, ['run']).reason).toContain('invariant NotTwo');
     expect(reportTrace(trace, model, ['run']).unchecked).toMatchObject([
       { kind: 'invariant', reason: expect.stringContaining('violated') },
       { kind: 'property', reason: expect.not.stringContaining('violated') },
@@ -227,9 +223,7 @@ describe('a further conjunct of the specification', () => {
 });
 
 it.each(['Skips', 'Skips StaysFull'])('lists a skipped quantifier with PROPERTY %s', async (names) => {
-  const report = reportTrace(traceOf([add(1)]), await open(`PROPERTY ${names}`), ['run'], {
-    invariants: true,
-  });
+  const report = reportTrace(traceOf([add(1)]), await open(`PROPERTY ${names}`), ['run'], {});
   expect(report).toMatchObject({
     verdict: 'conforms',
     unchecked: [{ name: 'Skips', waiver: 'skipped-evaluation' }],

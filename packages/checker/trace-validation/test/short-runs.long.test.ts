@@ -56,7 +56,7 @@ it.each([
       { ...header, hidden },
       events.toSpliced(2 + rng.below(events.length), 0, ...fault),
     );
-    const options = { invariants: true };
+    const options = {};
     const whole = reportRun(trace, await open(), ['run'], options).report;
     expect({ ...reportTrace(trace, await open(), ['run'], options), seconds: 0 }, name).toEqual({
       ...whole,
@@ -81,7 +81,7 @@ Stays == [](x > 0 => [](x > 0))
     header,
     Array.from({ length: 100 }, () => ({ action: 'Add', params: [1] })),
   );
-  const { report, evidence } = reportRun(trace, model, ['run'], { invariants: true });
+  const { report, evidence } = reportRun(trace, model, ['run']);
   expect(report.verdict).toBe('conforms');
   expect(renewalOf(evidence?.space).stateCount()).toBe(101);
 });
@@ -120,7 +120,7 @@ it('leaves most of a time limit to the search for a divergence', async () => {
     return advance.value?.apply(this, args);
   });
   onTestFinished(() => [clock, blocks].forEach((spy) => spy.mockRestore()));
-  const report = reportTrace(trace, model, ['run'], { invariants: true, expired: deadlineAt(1_000_000) });
+  const report = reportTrace(trace, model, ['run'], { expired: deadlineAt(1_000_000) });
   expect([report.verdict, report.matched, now]).toEqual(['diverges', 3000, 200_000]);
 });
 

@@ -197,7 +197,7 @@ it('a streamed and reduced search ends where a search of every order does', asyn
       const { header, events } = randomRun((onDemandOf(model) ?? model).space, rng);
       const trace = traceOfLines(header, events);
       const files = rng.pick([['run'], ['run', 'silent']]);
-      const options = { invariants: true, patience: rng.pick([100, 400]) };
+      const options = { patience: rng.pick([100, 400]) };
       const { report } = reportRun(trace, model, files, { ...options, patience: 1e6 });
       const context = [seed, ...Object.values(specification), JSON.stringify([header, ...events])].join('\n');
       expect(endOf(reportTrace(trace, model, files, options)), context).toEqual(endOf(report));
@@ -229,6 +229,6 @@ it('agrees on an action property that only some choices of hidden steps violate'
     { action: 'Release', params: { p: 'x' }, state: { pc: { z: 'wait', y: 'wait' } } },
     { action: 'Acquire', params: { p: 'z' } },
   ]);
-  const options = { invariants: true };
+  const options = {};
   expect(answerOf(reportTrace(trace, model, ['run'], options))).toEqual(wholeAnswer(trace, model, options));
 });

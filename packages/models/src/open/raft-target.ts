@@ -16,12 +16,9 @@ const constantNames = ['Server', 'Quorum', 'Term', 'MaxLen', 'None'];
 const invariants = 'INVARIANTS ElectionSafety LogMatching LeaderCompleteness StateMachineSafety';
 
 /** Creates a trace validator that compiles Raft.tla with the constants in each trace's header, or inferred from its events. */
-export async function raftTarget(project: Project, checksInvariants: boolean): Promise<TraceValidator> {
+export async function raftTarget(project: Project): Promise<TraceValidator> {
   const { modules } = await loadSpecification(join(project.specs, 'Raft.tla'), { searchForRoot: true });
-  const config = parseConfig(
-    `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${checksInvariants ? invariants : ''}`,
-    'Raft.cfg',
-  );
+  const config = parseConfig(`SPECIFICATION Spec CHECK_DEADLOCK FALSE ${invariants}`, 'Raft.cfg');
   return {
     name: 'Raft',
     warnings: [],

@@ -39,7 +39,7 @@ export function uncheckedProperties({
     if (situations.count('a read after a write') === 0)
       checklist.remark(
         listed('the freshness of reads'),
-        'nothing-to-check',
+        'not-recorded',
         'no read starts after an acknowledged write',
       );
   }

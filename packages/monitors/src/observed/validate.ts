@@ -8,7 +8,7 @@ import {
   type MatchReport,
   mixedOrderWarning,
   silentLogWarning,
-  strictReasons,
+  skippedReasons,
   sumRecords,
   type TraceReport,
 } from '@synod/trace-validation/internal';
@@ -86,8 +86,8 @@ export async function validateObserved(
       seconds: seconds(),
     };
     const dropped = run.streams.flatMap(({ header }) => header.dropped ?? []);
-    const evidence = { uncompared: [...strictReasons({ leftOut: skippedLines }), ...uncompared], dropped };
-    const report = concludeTrace(match, evidence, options);
+    const evidence = { uncompared: [...skippedReasons({ leftOut: skippedLines }), ...uncompared], dropped };
+    const report = concludeTrace(match, evidence);
     if (report.verdict !== 'conforms') return report;
     return {
       ...report,

@@ -10,9 +10,8 @@ import {
   gapText,
   joinTraces,
   mixedOrderWarning,
-  strictReasons,
+  skippedReasons,
   type TraceReport,
-  uncheckedInvariants,
 } from '@synod/trace-validation/internal';
 import { type MatchOptions, type MatchResult, matchRun } from './match.js';
 import { openTrace, type TraceFile } from './read.js';
@@ -23,8 +22,6 @@ import { divergenceReport } from './report.js';
 export interface LogOptions {
   /** Whether the runs belong to one replicated log, each covering one membership configuration. */
   readonly together?: boolean;
-  readonly strict?: boolean;
-  readonly invariants?: boolean;
   /** The only source is still growing. In a total order, a violation is reported as soon as its line arrives. */
   readonly follow?: boolean;
 }
@@ -99,18 +96,15 @@ export async function validateLog(
     report = { ...report, ...(await verdictOf(result, traces, openProject)) };
     const boundaries = report.verdict === 'conforms' ? boundariesOf(traces, constants) : undefined;
     if (boundaries !== undefined) onConfiguration?.(boundaries);
-    uncompared = [...strictReasons({ leftOut }), ...warnings];
+    uncompared = [...skippedReasons({ leftOut }), ...warnings];
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     report = { ...report, verdict: 'could not tell', reason: formatError(error) };
   } finally {
     for (const input of inputs) input.close();
   }
-  const reason = 'the window engine does not use a cfg file. Pass --no-invariants, or the module with --spec';
-  const isRequested = options.invariants === true && uncompared !== undefined;
-  const problems = isRequested ? [uncheckedInvariants([], reason, { file: files[0] })] : [];
   const match = { ...report, seconds: (performance.now() - started) / 1000 };
-  return concludeTrace(match, { uncompared, safety: { problems, held: [] } }, options);
+  return concludeTrace(match, { uncompared });
 }
 
 /**

@@ -71,7 +71,7 @@ describe('a run of the replicated log', () => {
       verdict: 'could not tell',
       reason: expect.stringMatching(/cannot check "causal".*--engine/),
     });
-    expect(await validateChanged(forProcess('a1', causal), { strict: true })).toMatchObject({
+    expect(await validateChanged(forProcess('a1', causal))).toMatchObject({
       verdict: 'conforms',
       order: 'clock',
       warnings: [expect.stringContaining('counts as "clock"')],
@@ -203,7 +203,7 @@ describe('a run of the replicated log', () => {
       0,
       expect.stringContaining('truncated'),
     ]);
-    const strict = await validateChanged(truncate, { strict: true });
+    const strict = await validateChanged(truncate);
     expect([strict.verdict, plain(strict.reason)]).toEqual([
       'could not tell',
       expect.stringMatching(/^a3\.ndjson: line 29 .*skipped \(truncated.*--strict/),

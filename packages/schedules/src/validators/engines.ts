@@ -49,7 +49,7 @@ async function openObservedPaxos(): Promise<Engine> {
     actions: Object.keys(signatures),
     rawParameters: true,
     membersOf: ({ events }) => ({ names: paxosAcceptors(events) }),
-    check: (trace) => checkRun({ trace, logs: [files] }, { loadModel, search: {}, strict: true }),
+    check: (trace) => checkRun({ trace, logs: [files] }, { loadModel, search: {} }),
   };
 }
 
@@ -96,12 +96,12 @@ async function openPaxos(): Promise<Engine> {
       }
       let space: StateSpace | undefined;
       const found = reportTrace(trace, target, files, {
-        strict: true,
+        invariants: false,
         onJudged: ({ validation }) => void (space = validation.space),
       });
       if (found.verdict !== 'conforms') return found;
       const unchecked = (found.unchecked ?? []).map((check) =>
-        check.waiver === 'not-enforced' ? { ...check, reason: theoremReason } : check,
+        check.kind === 'invariant' || check.kind === 'property' ? { ...check, reason: theoremReason } : check,
       );
       const report = { ...found, unchecked: [...unchecked, uncheckedDecisions] };
       const search = new SharedSearch(trace.header, space as StateSpace, { invariants: false });

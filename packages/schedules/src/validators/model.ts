@@ -25,7 +25,6 @@ interface Position {
   readonly next: WeakMap<LoggedEvent, Position>;
 }
 
-const enforcement = { strict: true, invariants: true } as const;
 const maxSearchSize = 200_000;
 
 /** Validates runs against a module and its cfg file. They pass through the same states, so most events cost one lookup. */
@@ -63,7 +62,7 @@ export class ModelValidator implements Validator {
     // The shared search also shares its TLCSet registers.
     if (this.#isClean(events) && this.#sample !== undefined && !isolatesRuns(this.#model)) return undefined;
     const trace = traceOf(this.table.header, events);
-    const report = reportTrace(trace, this.#model, ['the schedule'], enforcement);
+    const report = reportTrace(trace, this.#model, ['the schedule']);
     if (report.verdict !== 'conforms') return report;
     for (const { parsed } of events) this.#actions.add(parsed.action);
     this.#sample ??= report;
@@ -128,7 +127,7 @@ export class ModelValidator implements Validator {
   #newSearch(): Position {
     this.#positions.clear();
     return {
-      progress: new SharedSearch(this.table.header, this.#space, enforcement).start(),
+      progress: new SharedSearch(this.table.header, this.#space, {}).start(),
       next: new WeakMap(),
     };
   }

@@ -87,7 +87,7 @@ export function createTargetChooser(context: ValidationContext): (trace: Trace) 
       return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
     };
     if (isUnboundedRaft(project, trace, options))
-      return { engine: 'spec', target: await once('Raft', () => openRaft(project, options)) };
+      return { engine: 'spec', target: await once('Raft', () => openRaft(project)) };
     const openGraph = (model: string): Promise<Model> =>
       graphs.getOrInsertComputed(model, () => openBundled(project, model, host));
     const fitted = await chooseFitted(project, trace, engine, name, openGraph);
@@ -215,9 +215,9 @@ function isUnboundedRaft({ models }: Project, { header }: Trace, options: Settin
   return engine === 'model' && models.some(({ name, module }) => name === model && module === 'Raft');
 }
 
-async function openRaft(project: Project, { invariants }: Settings): Promise<Target> {
+async function openRaft(project: Project): Promise<Target> {
   const { raftTarget } = await import('@synod/models/internal');
-  return withDisplayName(await raftTarget(project, invariants === true), 'spec');
+  return withDisplayName(await raftTarget(project), 'spec');
 }
 
 /** Appends ", compiled" to the display name of a compiled specification. */

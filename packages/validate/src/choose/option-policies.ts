@@ -22,7 +22,6 @@ const everyEngine = {
   perDirectory: 'apply',
   shard: 'apply',
   exclude: 'apply',
-  strict: 'apply',
   allow: 'apply',
   deny: 'apply',
   timeoutMs: 'apply',

@@ -1,19 +1,18 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import { recordTrace, type TraceReport } from '@synod/trace-validation/internal';
+import { hingesOnRemarks, recordTrace, type TraceReport } from '@synod/trace-validation/internal';
 import type { ShardReport, SkippedFile } from '../result.js';
 
 /** The verdict on all executions. Without any, it is inconclusive, unless other shards have them. */
 export function concludeReports(
   reports: readonly TraceReport[],
   skipped: readonly SkippedFile[],
-  strict: boolean,
   shard?: ShardReport,
   // A store's trace has a report per configuration, and a configuration may have no events.
   events: number = reports.reduce((sum, { matched }) => sum + matched, 0),
 ): Conclusion {
   const checklist = new Checklist();
   for (const report of reports) {
-    recordTrace(checklist, report, events);
+    recordTrace(checklist, hingesOnRemarks(report) ? { ...report, verdict: 'conforms' } : report, events);
     checklist.addUnchecked(uncheckedOf(report));
   }
   const othersCount = shard === undefined ? 0 : shard.total - shard.selected;
@@ -25,7 +24,7 @@ export function concludeReports(
   for (const { file, reason } of skipped) {
     const check = { kind: 'trace', name: file } as const;
     checklist.add(check);
-    if (strict || reports.length + othersCount === 0) checklist.leaveUndecided(check, reason);
+    if (reports.length + othersCount === 0) checklist.leaveUndecided(check, reason);
     else checklist.remark(check, 'skipped-lines', reason);
   }
   return checklist.conclude();

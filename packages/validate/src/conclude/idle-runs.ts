@@ -2,23 +2,30 @@ import type { Unchecked } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { Findings } from '../context.js';
 
-/** A suite may have an idle run. It is vacuous only if no run of that specification takes a step. */
-export function excuseIdleRuns(found: Findings): Findings {
-  const { executions, shard } = found;
-  const active = executions.filter((report) => report.matched > 0 && idleCheck(report) === undefined);
-  const exercised = new Set(active.map(({ spec }) => spec));
-  const excuse = (report: TraceReport): TraceReport => {
-    const idle = idleCheck(report);
-    if (idle === undefined) return report;
-    const unchecked = (report.unchecked ?? []).filter((check) => check !== idle);
-    if (exercised.has(report.spec)) return { ...report, unchecked };
-    // A shard cannot know whether the runs of the others take steps.
-    const isPartial = shard !== undefined && shard.selected < shard.total;
-    return isPartial ? { ...report, unchecked, warnings: [...report.warnings, idle.reason] } : report;
-  };
-  return { ...found, executions: executions.map(excuse) };
-}
+/** Whether other shards have some of the command's runs. */
+export const isPartial = ({ shard }: Findings): boolean =>
+  shard !== undefined && shard.selected < shard.total;
 
-function idleCheck({ unchecked }: TraceReport): Unchecked | undefined {
-  return unchecked?.find(({ waiver }) => waiver === 'no-steps');
+const isEmptiness = ({ waiver }: Unchecked): boolean =>
+  waiver === 'no-steps' || waiver === 'nothing-to-check';
+
+/**
+ * Judges emptiness per command. A run that takes no step, or has no commit or decision, keeps its doubt only if every run of
+ * its specification is like that. Otherwise that is a line about scope, as it is in a shard, which cannot know.
+ */
+export function excuseIdleRuns(found: Findings): Findings {
+  const active = found.executions.filter(
+    ({ matched, unchecked = [] }) => matched > 0 && !unchecked.some(isEmptiness),
+  );
+  const modelOf = ({ spec, cfg }: TraceReport): string => `${spec} ${cfg}`;
+  const exercised = new Set(active.map(modelOf));
+  const excuse = (report: TraceReport): TraceReport => {
+    if (!exercised.has(modelOf(report)) && !isPartial(found)) return report;
+    const unchecked = (report.unchecked ?? []).map((check): Unchecked => {
+      const { kind, name, reason } = check;
+      return isEmptiness(check) ? { kind, name, status: 'waived', reason } : check;
+    });
+    return { ...report, unchecked };
+  };
+  return { ...found, executions: found.executions.map(excuse) };
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { strictReasons } from '@synod/trace-validation/internal';
+import { skippedReasons } from '@synod/trace-validation/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readExecutions } from '../run/executions.js';
 import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
@@ -79,7 +79,7 @@ it('a dangling symlink in a directory is included so that its error is reported'
 
 it('with --strict, skipped lines make the result inconclusive', () => {
   const skipped = { file: 'log', count: 7, lines: [3, 4], reason: 'not JSON' };
-  expect(strictReasons({ leftOut: [skipped] })).toEqual([
-    'log: 7 lines, starting with line 3, were skipped (not JSON), which --strict does not allow',
+  expect(skippedReasons({ leftOut: [skipped] })).toEqual([
+    'log: 7 lines, starting with line 3, were skipped (not JSON), which does not allow',
   ]);
 });

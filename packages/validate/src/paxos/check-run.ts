@@ -8,7 +8,7 @@ import {
   type MatchReport,
   orderDependence,
   orderWarnings,
-  strictReasons,
+  skippedReasons,
   type Trace,
   type TraceReport,
   traceReportFields,
@@ -43,7 +43,6 @@ export interface CheckedRun {
 }
 
 export interface PaxosOptions extends Pick<MatcherSettings, 'loadModel' | 'search'> {
-  readonly strict?: boolean | undefined;
   readonly together?: boolean | undefined;
   /** Called before the lines are closed. */
   readonly onChecked?: ((report: TraceReport, run: CheckedRun) => void) | undefined;
@@ -101,8 +100,7 @@ function checkLines(
   const lucky = strict.violations.find(({ rule }) => rule === 'AdoptsHighestVote');
   const allowsLuck = lucky !== undefined;
   const merged = allowsLuck ? attempt({ ...options, allowsLuck }) : strict;
-  const rejected =
-    merged.violations.length === 0 ? undefined : rejection({ trace, lines, match }, merged, options.strict);
+  const rejected = merged.violations.length === 0 ? undefined : rejection({ trace, lines, match }, merged);
   const misordered = trace.header.order === 'total' ? lines.lineOrder.warnings : orderWarnings(trace);
   const found: MatchReport = {
     ...base,
@@ -114,10 +112,10 @@ function checkLines(
     seconds: 0,
   };
   const leftOut = trace.leftOut?.filter(({ fragment }) => fragment === undefined);
-  const uncompared = [...strictReasons({ leftOut }), ...misordered];
+  const uncompared = [...skippedReasons({ leftOut }), ...misordered];
   const isAudited = trace.header.order === 'clock' && rejected === undefined;
   const doubts = [...tornLines(trace), ...(isAudited ? audit(lines, lanes, options) : [])];
-  let report = concludeTrace(found, { uncompared, doubts, dropped: trace.header.dropped }, options);
+  let report = concludeTrace(found, { uncompared, doubts, dropped: trace.header.dropped });
   if (report.verdict === 'conforms') {
     const history = new History(lines, merged);
     const luck =
@@ -139,12 +137,12 @@ function checkLines(
   return report;
 }
 
-/** A node flushes a line before it acts on it, so a run that conforms without its torn lines passes even if strict. */
+/** A node flushes a line before it acts on it, so a run that conforms without its torn lines passes. */
 function tornLines({ leftOut = [] }: Trace): readonly (typeof untriedPasses)[] {
   const [first, ...others] = leftOut.filter(({ fragment }) => fragment !== undefined);
   if (first === undefined) return [];
   const name = `the torn line ${first.file}:${first.lines[0]}${others.length > 0 ? ` and ${others.length} more` : ''}`;
-  return [{ name, waiver: 'skipped-lines', reason: 'skipped, and the rest of the run conforms' }];
+  return [{ name, waiver: 'not-recorded', reason: 'skipped, and the rest of the run conforms' }];
 }
 
 const auditWork = 20_000;

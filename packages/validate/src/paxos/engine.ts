@@ -33,7 +33,7 @@ async function paxosOptions({ options, search, host }: ValidationContext): Promi
   const loadModel = loaded.get(host) ?? (await loadObservedPaxos(await host.openProject()));
   loaded.set(host, loadModel);
   const onChecked: PaxosOptions['onChecked'] = (report, run) => host.onPaxosRun?.(report, paxosView(run));
-  return { loadModel, search, onChecked, strict: options.strict, together: options.together };
+  return { loadModel, search, onChecked, together: options.together };
 }
 
 export async function validatePaxosRuns(

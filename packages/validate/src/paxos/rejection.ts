@@ -25,7 +25,7 @@ interface Rejection {
   readonly evidence: readonly Line[];
 }
 
-export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | undefined): Rejection {
+export function rejection(run: OpenedRun, merged: Merge): Rejection {
   const { trace, lines } = run;
   const history = new History(lines);
   const cause = rootCause(merged, history, (line) => run.match(merged.lanes, line));
@@ -44,7 +44,7 @@ export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | und
       { outcome: { first: { place: cause.line.logged } } },
       { leftOut: trace.leftOut, header },
     ) ??
-    (isStrict === true ? lines.lineOrder.warnings[0] : undefined) ??
+    lines.lineOrder.warnings[0] ??
     (doubt && `${placeText(cause.line)}: ${cause.rule}: ${message}. ${doubt}.`);
   const conflict = disagreement(history);
   // A torn Configure changes which votes are a quorum.

@@ -2,7 +2,6 @@
 
 import { configurationNumber } from '@synod/monitors/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
-import { withoutInvariants } from '../conclude/missing-cfg.js';
 import type { EngineContext, Findings } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
 
@@ -12,13 +11,8 @@ export async function validateLogRuns(
 ): Promise<Findings> {
   const runs = options.together === true ? byConfiguration(inputs) : inputs.map((input) => [input]);
   const { validateLogs } = await import('@synod/monitors/internal');
-  const { invariants, ...lenient } = options;
-  const isExcused = invariants === true && host.excusesMissingCfg === true;
-  const executions = await validateLogs(host.openProject, runs, isExcused ? lenient : options, {
-    expired,
-    progress,
-  });
-  return { executions: isExcused ? executions.map(withoutInvariants) : executions, skippedFiles: [] };
+  const executions = await validateLogs(host.openProject, runs, options, { expired, progress });
+  return { executions, skippedFiles: [] };
 }
 
 export async function followLogRun(

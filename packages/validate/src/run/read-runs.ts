@@ -11,7 +11,7 @@ import {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import { isAmbiguousModel } from '../choose/renamed-model.js';
-import { type EngineContext, reportOptions } from '../context.js';
+import type { EngineContext } from '../context.js';
 import { type ClassifiedInput, inputFinder } from '../find/inputs.js';
 import { sharedTargetChooser } from '../find/runs.js';
 import {
@@ -50,17 +50,14 @@ export async function readOrValidate(
   };
   if (!(await shouldStream(inputs, context, options))) return readExecutions(files, options);
   const skipped: ReadFailure[] = [];
-  const reopen = inputs.every(({ canReopen }) => canReopen) ? () => openRun(inputs, options, []) : undefined;
   const result = await openRun(inputs, options, skipped)
-    .then((run) =>
-      validateIfLong({ ...run, reopen }, inputs, validate, maxReadWhole(run.log.header, context, options)),
-    )
+    .then((run) => validateIfLong(run, inputs, validate, maxReadWhole(run.log.header, context, options)))
     .catch((error: unknown): ReadFailure => ({ files, error: asInputError(error) }));
   for (const input of inputs) input.close();
   if (result instanceof InputError) throw result;
   if (!('error' in result)) return [...skipped, result];
   if (options.together !== true) return [explainFailure(result, ambiguousFiles)];
-  const canReread = result.error.code !== 'limit' && reopen !== undefined;
+  const canReread = result.error.code !== 'limit' && inputs.every(({ canReopen }) => canReopen);
   const error = canReread ? await firstError(inputs, options) : result.error;
   return error === undefined
     ? readExecutions(files, options)
@@ -123,10 +120,8 @@ async function shouldStream(inputs: Inputs, context: EngineContext, reading: Rea
       events: [],
       warnings: [],
     });
-    const planOptions = { ...reportOptions(options, context.search), canReread: !hasPipe };
-    if (target === undefined || planRun(header, target, planOptions).mode === 'whole') return false;
-    const isWholeIfShort =
-      planRun(header, target, { ...planOptions, events: maxKeptEvents }).mode === 'whole';
+    if (target === undefined || planRun(header, target, {}).mode === 'whole') return false;
+    const isWholeIfShort = planRun(header, target, { events: maxKeptEvents }).mode === 'whole';
     return !isWholeIfShort || skipsCount || (await mayBeLong(inputs, mapping === undefined, maxKeptEvents));
   } catch (error) {
     // The error recurs after reading, and its report needs no events.

@@ -27,8 +27,6 @@ export interface RunStream extends Pick<BatchedStream, 'batches'> {
   readonly log: Omit<Trace, 'events'>;
   /** For several logs: its `isAhead` decides which is read next, and the validator replaces it. */
   readonly pacing?: { isAhead: (process: string) => boolean };
-  /** Starts another reading, which a pipe does not allow. */
-  readonly reopen?: (() => Promise<RunStream>) | undefined;
 }
 
 /** With more inputs, their descriptors and their batches would add up. */

@@ -87,8 +87,7 @@ async function validateExecution(
     return unreadableReport(traceReportFields(files, trace), choice, defaultEngine(options));
   }
   if (choice.engine === 'tlc') return { execution, ...choice };
-  const planOptions = { ...reportOptions(options, search), events: eventCount(trace) };
-  if (planRun(trace.header, choice.target, planOptions).mode === 'stream')
+  if (planRun(trace.header, choice.target, { events: eventCount(trace) }).mode === 'stream')
     return withCfg(
       await validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context),
       choice,

@@ -37,7 +37,7 @@ const directoryOf = (texts: readonly string[]) =>
   writeFiles(Object.fromEntries(texts.map((text, i) => [`${1000 + i}/run.ndjson`, text])));
 
 const reportsOf = async (dir: string, options: ValidateTracesOptions = {}) =>
-  (await validateTraces([dir], { strict: true, invariants: true, ...options })).executions;
+  (await validateTraces([dir], { ...options })).executions;
 
 const summary = ({ verdict, reason, matched, divergence }: TraceReport) => [
   verdict,

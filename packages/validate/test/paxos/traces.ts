@@ -76,7 +76,6 @@ export async function check(input: string | Record<string, string>, options: Val
   const files = typeof input === 'string' ? { 'run.ndjson': input } : input;
   const dir = writeFiles(files);
   const settings = {
-    strict: true,
     together: typeof input !== 'string',
     map: 'map.json' in files ? join(dir, 'map.json') : undefined,
     ...options,

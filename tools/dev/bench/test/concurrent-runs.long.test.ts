@@ -23,8 +23,6 @@ async function reportOf(workload: Workload, events: number, edit: Edit, options:
   const input = options.together ? join(dir, 'parts') : trace;
   const { executions } = await validateTraces([input], {
     spec,
-    strict: true,
-    invariants: true,
     maxFrontier: 2000,
     ...options,
   });

@@ -26,6 +26,6 @@ export function reportOf(heapMb: number, args: readonly string[], input?: Buffer
 }
 
 export const validate = (heapMb: number, args: readonly string[], input?: Buffer) =>
-  reportOf(heapMb, [main, 'validate', ...args, '--strict', '--invariants', '--json'], input);
+  reportOf(heapMb, [main, 'validate', ...args, '--json'], input);
 
 export const conforming = (events: number) => ({ verdict: 'conforms', events, matched: events });

@@ -75,7 +75,7 @@ it.each([
     '====',
   ]);
   write('Endless.cfg', [readFileSync(cfg, 'utf8'), check]);
-  const options = ['--spec', spec, '--library', join(bench, 'specs'), '--invariants', '--timeout', '5'];
+  const options = ['--spec', spec, '--library', join(bench, 'specs'), '--timeout', '5'];
   const { stdout, stderr } = spawnSync(process.execPath, [main, 'validate', trace, ...options], {
     encoding: 'utf8',
   });
@@ -174,7 +174,7 @@ describe('memory does not grow with the events', () => {
 
   it('in validateTraces', () => {
     generate(workloads.bank, events);
-    const args = [[trace], { spec: 'specs/Bank.tla', cfg, strict: true, invariants: true }];
+    const args = [[trace], { spec: 'specs/Bank.tla', cfg }];
     const program = `import { validateTraces } from '@synod/validate';
       console.log(JSON.stringify(await validateTraces(...${JSON.stringify(args)})));`;
     expect(reportOf(heapMb, ['--input-type=module', '-e', program])).toMatchObject(conforming(events));

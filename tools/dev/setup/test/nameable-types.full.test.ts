@@ -78,7 +78,7 @@ it.each([5, 7] as const)('a function can return `unchecked` under TypeScript %d'
   const program = `
     import { validateTraces } from 'synod';
     export async function checkRuns(files: string[]) {
-      const { verdict, unchecked } = await validateTraces(files, { strict: true, invariants: true });
+      const { verdict, unchecked } = await validateTraces(files);
       return { verdict, unchecked };
     }`;
   expect(await compile(program, version)).toEqual([]);

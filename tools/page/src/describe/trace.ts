@@ -30,12 +30,12 @@ export function verdictLabel(verdict: TraceReport['verdict']): string {
   return verdict === 'could not tell' ? 'inconclusive' : verdict;
 }
 
-/** The first invariant that the trace violates, even if the violation does not affect the verdict. */
+/** The first invariant that the trace violates. */
 export function violatedInvariant({ invariants }: TraceReport): InvariantReport | undefined {
   return invariants?.find(({ status }) => status === 'violated');
 }
 
-/** A violated invariant counts even if the command did not enforce it. */
+/** A violated invariant counts even if the rest of the trace is undecided. */
 export function isViolation(report: TraceReport): boolean {
   return report.verdict === 'diverges' || violatedInvariant(report) !== undefined;
 }

@@ -1,4 +1,4 @@
-import type { PaxosView } from '@synod/conformance/internal';
+import { applyRemarks, type PaxosView } from '@synod/conformance/internal';
 import { escapeInvisible } from '@synod/conformance/text/internal';
 import { checkRun, observedPaxosLoader, paxosView } from '@synod/validate/internal';
 import type { ModelSource, ValidatedTrace } from '../types.js';
@@ -34,6 +34,6 @@ export async function validatePaxosRun(
     },
   );
   return escapeInvisible(
-    withOriginalLine({ ...toValidatedTrace(report, undefined), ...view }, files, mapping),
+    withOriginalLine({ ...toValidatedTrace(applyRemarks(report, {}), undefined), ...view }, files, mapping),
   );
 }

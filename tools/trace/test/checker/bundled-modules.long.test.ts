@@ -36,7 +36,7 @@ const expectWarning = (commands: string): Promise<void> =>
 
 it.each([
   'check M.tla --workers 2',
-  'check t.ndjson --spec M.tla --strict',
+  'check t.ndjson --spec M.tla',
   'types --spec M.tla',
   'generate --spec M.tla --cover actions --out tests',
   'eval 1 --spec M.tla',

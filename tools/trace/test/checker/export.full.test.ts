@@ -124,9 +124,7 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
       trace,
       `${JSON.stringify({ trace: 1, spec: 'Bound', constants: { Most } })}\n{"action":"Up"}\n`,
     );
-    expect((await runSynod(['validate', trace, '--spec', spec, '--engine', 'tlc', '--strict'])).status).toBe(
-      status,
-    );
+    expect((await runSynod(['validate', trace, '--spec', spec, '--engine', 'tlc'])).status).toBe(status);
   });
 
   it('rejects strings that TLC would merge, as does validate --engine tlc', async () => {

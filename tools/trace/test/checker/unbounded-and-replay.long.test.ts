@@ -96,7 +96,7 @@ Done == <>(x = 5)`;
       expect(explored.status).toBe(1);
       writeFileSync(join(dir, 'result.json'), explored.stdout);
       for (const file of ['./bug.ndjson', './result.json'])
-        expect((await run(`validate ${file} --spec ./M.tla --invariants`)).status).toBe(status);
+        expect((await run(`validate ${file} --spec ./M.tla`)).status).toBe(status);
       const replayed = await run(replay.replace('bug.ndjson', 'result.json'));
       expect(replayed.stdout).toContain('The bug in the design is also in the code');
       expect(replayed.status).toBe(1);

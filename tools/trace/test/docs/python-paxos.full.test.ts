@@ -72,7 +72,7 @@ describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
     return checkTrace(joinTraces(await Promise.all(parts)), model, files).report;
   }
 
-  const validateLogs = () => validateTraces([join(scratch, 'logs')], { together: true, strict: true });
+  const validateLogs = () => validateTraces([join(scratch, 'logs')], { together: true });
 
   it.each([...new Set(bugs.map(([, name]) => name))])('conforms in the scenario %s', async (name) => {
     expect(scenario(name)).toMatch(/^ballot \d, prepare: promised by a1/);

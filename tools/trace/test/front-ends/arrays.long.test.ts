@@ -14,7 +14,7 @@ function validate(
   const lines = [{ trace: 1, spec: 'Subject', init: { x: init } }, ...events];
   const dir = writeFiles({ 'run.ndjson': lines.map((line) => `${JSON.stringify(line)}\n`).join('') });
   const module = writeModule(`VARIABLE x\n${definitions}`);
-  return synod(['validate', join(dir, 'run.ndjson'), '--spec', module, '--strict', ...options]);
+  return synod(['validate', join(dir, 'run.ndjson'), '--spec', module, ...options]);
 }
 
 const lamps = `Init == x = [i \\in 0..1 |-> FALSE]

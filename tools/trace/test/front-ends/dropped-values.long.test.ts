@@ -21,7 +21,7 @@ const unlock = (params: object): string =>
   record({ init: {}, steps: [{ action: 'Unlock', params, state: { door: 'open' } }] });
 
 async function listed(files: readonly string[], options: object = {}): Promise<readonly string[]> {
-  const { verdict, unchecked } = await validateTraces(files, { spec: door(), strict: true, ...options });
+  const { verdict, unchecked } = await validateTraces(files, { spec: door(), ...options });
   expect(verdict).toBe('conforms');
   return unchecked.filter(({ waiver }) => waiver === 'dropped-value').map(({ name }) => name);
 }
@@ -32,10 +32,10 @@ it.each([
   [modelValue('a'), 0],
   [modelValue('b'), 1],
 ])('compares the recorded parameter %s', async (who, status) => {
-  expect((await synod(['validate', unlock({ who }), '--spec', door(), '--strict'])).status).toBe(status);
+  expect((await synod(['validate', unlock({ who }), '--spec', door()])).status).toBe(status);
 });
 
-it.each([['validate', '--strict', '--invariants'], ['validate', '--engine', 'tlc'], ['coverage']])(
+it.each([['validate'], ['validate', '--engine', 'tlc'], ['coverage']])(
   'lists an undefined parameter, but not an omitted one: %s %s',
   async (command, ...options) => {
     const run = (params: object, ...more: string[]) =>
@@ -119,7 +119,7 @@ it('lists a getter of a class, in a trace and in a schedule', async () => {
 it('lists a parameter that stands beside the action', async () => {
   const beside = { action: 'Unlock', who: 'b', state: { door: 'open' } };
   const file = record({ init: {}, steps: [beside] });
-  const run = (...more: string[]) => synod(['validate', file, '--spec', door(), '--strict', ...more]);
+  const run = (...more: string[]) => synod(['validate', file, '--spec', door(), ...more]);
   const { status, stdout, stderr } = await run();
   expect(status).toBe(0);
   expect(stdout + stderr).toMatch(/not checked: the extra field who: .*"params".*run\.ndjson:2/s);

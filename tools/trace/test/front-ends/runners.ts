@@ -75,19 +75,14 @@ const runners = {
     ),
   toConformTo: async (subject: Subject, options: Denial): Promise<void> => {
     const model = await openSpecification({ spec: subject.module });
-    expect(linesOf(subject)).toConformTo(model, { strict: true, ...options });
+    expect(linesOf(subject)).toConformTo(model, options);
   },
   toCover: async (subject: Subject, options: Denial): Promise<void> => {
     const model = await openSpecification({ spec: subject.module });
     expect([linesOf(subject)]).toCover(model, { actions: 100, ...options });
   },
   validate: async (subject: Subject, { deny }: Denial): Promise<void> => {
-    const options = [
-      '--spec',
-      subject.module,
-      '--strict',
-      ...(deny === undefined ? [] : ['--deny', ...deny]),
-    ];
+    const options = ['--spec', subject.module, ...(deny === undefined ? [] : ['--deny', ...deny])];
     const { status, stdout, stderr } = await synod(['validate', record(subject), ...options]);
     if (status !== 0) throw new SynodError(status === 1 ? 'diverges' : 'inconclusive', stdout + stderr);
   },

@@ -45,7 +45,7 @@ async function expectStatus(
   more: Record<string, string>,
 ): Promise<void> {
   const cwd = writeFiles({ ...files, ...more });
-  const run = await synod(['validate', 'run.ndjson', '--strict', '--invariants', ...args], { cwd });
+  const run = await synod(['validate', 'run.ndjson', ...args], { cwd });
   expect(run.status, run.stdout + run.stderr).toBe(status);
 }
 

@@ -19,13 +19,8 @@ import { eventsToDivergence, type MatcherResult } from './failure.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions extends RemarkOptions {
-  /**
-   * `true`: a violated invariant or safety property fails the assertion. `false`: neither is evaluated. By default, a
-   * violated invariant is a warning, and properties are not evaluated.
-   */
+  /** `false` skips the invariants and safety properties of the cfg file. */
   readonly invariants?: boolean | undefined;
-  /** Throws if part of the trace was skipped or could not be compared, as `synod validate --strict` fails. */
-  readonly strict?: boolean | undefined;
 }
 
 /**
@@ -41,7 +36,7 @@ export function toConformTo(
 ): MatcherResult {
   checkOptions<object>(
     options,
-    { ...searchOptionKinds, invariants: 'boolean', ...remarkOptionKinds, strict: 'boolean' },
+    { ...searchOptionKinds, invariants: 'boolean', ...remarkOptionKinds },
     'toConformTo',
   );
   assertModel(model, 'toConformTo');

@@ -85,7 +85,10 @@ export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
   const space: ExtendedSpace = {
     ...explicit,
     ...(spec?.constants === undefined
-      ? { exportedUnder: await exportConstraints(exported, cfg) }
+      ? {
+          exportedUnder: await exportConstraints(exported, cfg),
+          namesWithoutModule: await listedNames(cfg ?? exportCfg),
+        }
       : whileOpening(options.expired, () => moduleChecks(spec, specFile as string, graph))),
   };
   const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
@@ -269,6 +272,12 @@ function moduleChecks(
     eventLabels: () => eventLabelsOfNext(spec, graph),
     unconstrained: (onExcluded) => specSpace(compiled(), onExcluded),
   };
+}
+
+async function listedNames(cfg: string | undefined): Promise<readonly string[]> {
+  if (cfg === undefined || !existsSync(cfg)) return [];
+  const { invariants, properties } = await readConfig(cfg);
+  return [...invariants, ...properties];
 }
 
 /** The constraints that a cfg file names or, failing that, that a dump with `constrained` reveals. */

@@ -123,6 +123,8 @@ export interface ExtendedSpace extends StateSpace {
   readonly unbounded?: Unbounded | undefined;
   /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */
   readonly exportedUnder?: readonly string[] | undefined;
+  /** The invariants and properties of a graph's cfg file, if no module is there to define them. */
+  readonly namesWithoutModule?: readonly string[] | undefined;
 }
 
 /** The states and labels of a state graph, or of a sample of one. */

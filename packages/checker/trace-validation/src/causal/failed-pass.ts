@@ -30,8 +30,7 @@ export function* failedPass(
 ): Generator<void, TraceReport | undefined> {
   const { log, model } = request;
   if (logs.processes.length < 2) return undefined;
-  const invariants = 'judge' in model ? request.options.invariants === true : request.options.invariants;
-  const options = { ...request.options, invariants, strict: false, shrink: false, suggestHidden: false };
+  const options = { ...request.options, shrink: false, suggestHidden: false };
   // An event takes longer to order among more processes.
   const weight = Math.ceil(logs.processes.length / 32);
   const mayContinue = (events: number): boolean => (budget.work -= weight * events) > 0;
@@ -42,7 +41,6 @@ export function* failedPass(
     });
     for (const end of findFailingPasses(logs, matcher, {
       ...options,
-      endsAtViolation: true,
       mayContinue,
     })) {
       if (end === 'paused') yield;

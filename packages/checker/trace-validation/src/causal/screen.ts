@@ -32,7 +32,6 @@ interface Pass {
 }
 
 interface ScreenOptions extends SearchOptions {
-  readonly endsAtViolation: boolean;
   /** Called with the length of each block. If it returns false, the remaining passes are dropped. */
   readonly mayContinue?: (events: number) => boolean;
 }
@@ -82,7 +81,7 @@ function advance(
   pass: Pass,
   block: readonly TraceEvent[],
   matcher: BlockMatcher,
-  { expired, endsAtViolation }: ScreenOptions,
+  { expired }: ScreenOptions,
 ): PassEnd | undefined {
   const { observer, checkpoint } = pass;
   const guess = { lookahead: [], maxStates: checkpoint.isExhaustive ? Infinity : maxGuessedStates };
@@ -96,7 +95,7 @@ function advance(
     if (expired?.() === true) throw timeoutError(checkpoint.position, block[0]?.place);
     return { observer, status: error.code === 'evaluation' ? 'failed' : 'undecided' };
   }
-  const event = endsAtViolation ? violatingEvent(pass.checkpoint) : undefined;
+  const event = violatingEvent(pass.checkpoint);
   return event && { observer, status: 'failed', event };
 }
 

@@ -2,7 +2,7 @@ import { interruptible, limitError, onDemandOf } from '@synod/state-space/intern
 import { InputError } from '@synod/tla';
 import { traceOf } from '../events.js';
 import { orderWarnings } from '../order.js';
-import type { InvariantReport, TraceReport } from '../report/report.js';
+import type { TraceReport } from '../report/report.js';
 import { Activity } from '../run/activity.js';
 import { canStream, planRun } from '../run/plan.js';
 import { assertSameSpec } from '../run/validate.js';
@@ -25,8 +25,6 @@ export class CausalValidator implements StreamValidator {
   events = 0;
   // Nothing is matched while the run is read.
   readonly isOver = false;
-  readonly isViolated = false;
-  readonly violatedInvariants: readonly InvariantReport[] = [];
   readonly slowFormula: undefined;
   readonly #request: PassRequest;
   readonly #started = performance.now();
@@ -85,7 +83,7 @@ export class CausalValidator implements StreamValidator {
         );
       matcher = interruptible(options.expired, () => this.#openMatcher());
       const ends = matcher
-        ? findFailingPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })
+        ? findFailingPasses(this.#logs, matcher, options)
         : this.#logs.observers.map((observer): PassEnd => ({ observer, status: 'undecided' }));
       for (const end of ends) {
         if (end === 'paused') continue;

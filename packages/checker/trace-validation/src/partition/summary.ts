@@ -3,7 +3,7 @@ import { counted } from '@synod/tla/internal';
 import {
   concludeTrace,
   type MatchReport,
-  strictReasons,
+  skippedReasons,
   type TraceEvidence,
 } from '../report/conclude-trace.js';
 import { type Doubt, doubtsOf } from '../report/doubts.js';
@@ -145,7 +145,7 @@ export class Summary {
       dropped: log.header.dropped,
       reordered: this.#reordered,
       safety: { held: [], ...this.#safety, problems },
-      uncompared: [...strictReasons(log), ...(this.#uncompared === undefined ? [] : [this.#uncompared])],
+      uncompared: [...skippedReasons(log), ...(this.#uncompared === undefined ? [] : [this.#uncompared])],
     };
     const outcome = this.#outcome(listed[0]?.report, stop?.reason);
     const report = concludeTrace(

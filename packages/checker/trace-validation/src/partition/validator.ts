@@ -12,7 +12,6 @@ import {
 import { formatError, InputError } from '@synod/tla';
 import { thousands } from '@synod/tla/internal';
 import { type AuditRequest, auditWork } from '../causal/audit.js';
-import { lineOrderReason } from '../line-order.js';
 import { inBatches } from '../read/batches.js';
 import { concludeTrace } from '../report/conclude-trace.js';
 import { Activity } from '../run/activity.js';
@@ -60,19 +59,14 @@ export interface InstanceRequest extends Pick<AuditRequest, 'onSuspicion'> {
   readonly showsStates?: boolean | undefined;
   /** By default, archived events stay as they are. */
   readonly createArchive?: (() => EventArchive) | undefined;
-  /**
-   * Set while following a log. An instance is then checked as soon as it goes wrong, and not only when it ends. It
-   * receives the first few violations of invariants that are not enforced.
-   */
-  readonly onWarning?: ((message: string) => void) | undefined;
+  /** Whether the log is growing. An instance is then checked as soon as it goes wrong, and not only when it ends. */
+  readonly isFollowed?: boolean | undefined;
 }
 
 /** The number of verdicts that are remembered between renewals. */
 const maxKnownOutcomes = 10_000;
 
 const deadlineCheckInterval = 1024;
-
-const maxEarlyWarnings = 5;
 
 /**
  * Validates each instance of a partitioned log as a run of its own. In a total order, a shared search clears most
@@ -103,7 +97,6 @@ export class InstanceValidator {
   readonly #histories: Histories;
   readonly #budget = { work: auditWork };
   #hasRejection = false;
-  #earlyWarnings = 0;
 
   constructor(request: InstanceRequest) {
     const { partition, ...header } = request.log.header;
@@ -111,8 +104,8 @@ export class InstanceValidator {
     this.#header = header;
     this.#partition = partition as Partition;
     this.#isInLineOrder = header.order === 'total' && header.byTime !== true;
-    // `strict` and the callback apply to the log as a whole.
-    this.#options = { ...request.options, strict: false, onJudged: undefined };
+    // The callback applies to the log as a whole.
+    this.#options = { ...request.options, onJudged: undefined };
     const streams = (): boolean =>
       planRun(header, request.model, { needsStates: request.needsStates }).mode === 'stream';
     this.#histories = new Histories(
@@ -143,7 +136,7 @@ export class InstanceValidator {
       }
     };
     try {
-      while (hasNext() && !(this.#hasRejection && this.#request.onWarning !== undefined)) {
+      while (hasNext() && !(this.#hasRejection && this.#request.isFollowed === true)) {
         if (search?.isFull === true) this.#renew(search);
         if (search === undefined) takeSome();
         else search.inBatch(takeSome);
@@ -322,7 +315,7 @@ export class InstanceValidator {
 
   #add(instance: OpenInstance, event: TraceEvent): void {
     const { run } = instance;
-    const isFollowing = this.#request.onWarning !== undefined && this.#isInLineOrder;
+    const isFollowing = this.#request.isFollowed === true && this.#isInLineOrder;
     instance.length += 1;
     if (Array.isArray(run)) {
       run.push(event);
@@ -337,10 +330,7 @@ export class InstanceValidator {
       this.#deferred.push(() => this.#histories.limit(instance, this.#isCleared(instance)));
     if (isRejected(run) && (!wasRejected || (wasMatching && run.frontier < 0))) {
       instance.rank = this.events;
-      // A violated invariant that is not enforced can only be a warning.
-      const mayDiverge = run.frontier < 0 || this.#options.invariants === true;
-      if (isFollowing && (mayDiverge || this.#earlyWarnings < maxEarlyWarnings))
-        this.#deferred.push(() => this.#checkEarly(instance));
+      if (isFollowing) this.#deferred.push(() => this.#checkEarly(instance));
     }
     if (
       isFollowing &&
@@ -352,10 +342,7 @@ export class InstanceValidator {
   }
 
   #checkEarly(instance: OpenInstance): void {
-    const trace = this.#traceOf(instance);
-    const [problem] = this.#validate(instance, trace, false).report.invariants ?? [];
-    if (problem !== undefined && !this.#hasRejection && ++this.#earlyWarnings <= maxEarlyWarnings)
-      this.#request.onWarning?.(withInstance(problem.message, trace.key));
+    this.#validate(instance, this.#traceOf(instance), false);
   }
 
   /** Whether an instance conforms so far, and needs no validation of its own. */
@@ -414,12 +401,7 @@ export class InstanceValidator {
     const { report, result } = reported;
     this.#hasRejection ||=
       report.verdict === 'diverges' || result instanceof InputError || result.reason !== undefined;
-    // This is the only effect of `strict` that belongs to a single instance.
-    const isExcused =
-      report.verdict === 'diverges' &&
-      !(result instanceof InputError) &&
-      lineOrderReason(result.validation, this.#request.options) !== undefined;
-    return isExcused ? reportWith({ ...this.#options, strict: true }) : reported;
+    return reported;
   }
 
   #inconclusive(trace: Trace, error: InputError, events = 1): ReportedRun {

@@ -1,13 +1,6 @@
 // The verdict on one trace, for every validation engine.
 
-import {
-  applyRemarkOptions,
-  type Check,
-  Checklist,
-  describeCheck,
-  type RemarkOptions,
-  uncheckedLines,
-} from '@synod/checklist/internal';
+import { type Check, Checklist, describeCheck, isDoubt } from '@synod/checklist/internal';
 import type { Policy } from '@synod/compiler/internal';
 import {
   type CheckedSpace,
@@ -18,7 +11,7 @@ import {
   waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
-import type { SafetyResult } from '../safety/invariants.js';
+import type { InvariantOptions, SafetyResult } from '../safety/invariants.js';
 import type { Trace } from '../trace.js';
 import type { Doubt } from './doubts.js';
 import { droppedChecks } from './dropped-values.js';
@@ -39,14 +32,14 @@ export const validatePolicy: Policy = {
   checkDeadlock: { remark: 'needs-search' },
   postconditions: { remark: 'needs-search' },
   possible: { remark: 'needs-search' },
-  symmetry: { remark: 'not-applied' },
-  view: { remark: 'not-applied' },
-  alias: { remark: 'not-applied' },
-  periodic: { remark: 'not-applied' },
+  symmetry: 'ignore',
+  view: 'ignore',
+  alias: 'ignore',
+  periodic: 'ignore',
 };
 
 /** What an engine found. Its `verdict` says only whether the events match; `concludeTrace` gives the final one. */
-export type MatchReport = Omit<TraceReport, 'unchecked' | 'invariants' | 'leftOut'>;
+export type MatchReport = Omit<TraceReport, 'unchecked' | 'invariants' | 'leftOut' | 'allowed'>;
 
 /** What was checked besides the events. */
 export interface TraceEvidence {
@@ -64,11 +57,6 @@ export interface TraceEvidence {
   readonly reordered?: Place | undefined;
 }
 
-interface Enforcement {
-  readonly strict?: boolean | undefined;
-  readonly invariants?: boolean | undefined;
-}
-
 /** The names that reports give to the verdicts of a checklist. */
 export const reportedVerdicts = {
   passed: 'conforms',
@@ -76,7 +64,10 @@ export const reportedVerdicts = {
   inconclusive: 'could not tell',
 } as const;
 
-/** Decides the model's checks for one trace, and derives the verdict from them. */
+/**
+ * Decides the model's checks for one trace, and derives the verdict from them. Doubts are only listed, because another run
+ * or an allowance may lift them: `applyRemarks` gives the verdict that a user may see.
+ */
 export function concludeTrace(
   match: MatchReport,
   {
@@ -89,7 +80,7 @@ export function concludeTrace(
     doubts = [],
     uncompared: [uncompared] = [],
   }: TraceEvidence = {},
-  { strict, invariants: enforce }: Enforcement = {},
+  { invariants }: Pick<InvariantOptions, 'invariants'> = {},
 ): TraceReport {
   const checklist = space === undefined ? new Checklist() : modelChecklist({ space }, validatePolicy);
   recordTrace(checklist, match);
@@ -97,8 +88,7 @@ export function concludeTrace(
   if (isMatched && uncompared !== undefined) {
     const check = { kind: 'comparison', name: 'the skipped or uncompared parts of the trace' } as const;
     checklist.add(check);
-    if (strict === true) checklist.leaveUndecided(check, uncompared);
-    else checklist.remark(check, 'skipped-lines');
+    checklist.remark(check, 'skipped-lines', uncompared);
   }
   if (isMatched && reordered !== undefined) {
     const place = reordered.line === undefined ? '' : ` (${reordered.file}:${reordered.line})`;
@@ -117,21 +107,22 @@ export function concludeTrace(
   if (isMatched) recordDoubts(checklist, doubts);
   const unused = recordUnused(checklist, match);
   const safety = found && withoutDoubtfulViolations(found, match, match.order === 'total' && byTime !== true);
-  recordSafety(checklist, isMatched, safety, enforce);
-  if (enforce === true)
+  const isDisabled = invariants === false;
+  recordSafety(checklist, isMatched, safety, isDisabled);
+  if (!isDisabled)
     for (const check of conjunctChecks(space ?? {})) checklist.leaveUndecided(check, ignoredConjunctReason);
-  const { verdict, unchecked } = checklist.conclude();
+  const { violated, unchecked } = checklist.conclude();
   const problems = safety?.problems ?? [];
   const messages = problems.map(({ message }) => message);
-  const undecided = unchecked.find(({ status }) => status === 'undecided');
+  const undecided = unchecked.find(({ status, waiver }) => status === 'undecided' && !isDoubt(waiver));
+  const verdict = violated.length > 0 ? 'violated' : undecided === undefined ? 'passed' : 'inconclusive';
   const reasons = {
     passed: undefined,
     violated: match.verdict === 'diverges' ? match.reason : messages[0],
     inconclusive:
       match.reason ??
-      (strict === true ? uncompared : undefined) ??
       unused ??
-      (enforce === true ? messages[0] : undefined) ??
+      messages[0] ??
       (undecided && `${describeCheck(undecided)} could not be checked: ${undecided.reason}`),
   };
   const reason = reasons[verdict];
@@ -142,6 +133,7 @@ export function concludeTrace(
     ...(problems.length === 0 ? {} : { invariants: problems }),
     warnings: [...match.warnings, ...messages.filter((message) => message !== reason)],
     unchecked,
+    ...(checklist.allowed.length > 0 && { allowed: checklist.allowed }),
   };
 }
 
@@ -178,15 +170,6 @@ function withoutDoubtfulViolations(
   return { ...safety, problems };
 }
 
-/** Applies the option `deny` to a finished report, whichever engine made it. */
-export function denyInReport(report: TraceReport, options: RemarkOptions): TraceReport {
-  if (options.deny === undefined || report.verdict !== 'conforms') return report;
-  const unchecked = (report.unchecked ?? []).map((check) => applyRemarkOptions(check, options));
-  const denied = unchecked.filter(({ status }) => status === 'undecided');
-  if (denied.length === 0) return report;
-  return { ...report, verdict: 'could not tell', reason: uncheckedLines(denied).join('; '), unchecked };
-}
-
 /**
  * Lists a trace, with the outcome that its report gives.
  *
@@ -204,12 +187,12 @@ export function recordTrace(
   else checklist.leaveUndecided(check, reason ?? 'inconclusive');
 }
 
-/** Decides the invariants and properties. Only `enforce` lets them fail the trace, or make it inconclusive. */
+/** Decides the invariants and properties. */
 function recordSafety(
   checklist: Checklist,
   isMatched: boolean,
   safety: SafetyResult | undefined,
-  enforce: boolean | undefined,
+  isDisabled: boolean,
 ): void {
   const listed = checklist.pending('invariant', 'property');
   for (const { status, names, message } of safety?.problems ?? []) {
@@ -218,33 +201,28 @@ function recordSafety(
     const unlisted: Check = { kind: 'invariant', name: names.join(', ') || 'the invariants' };
     for (const check of named.length > 0 ? named : [unlisted]) {
       checklist.add(check);
-      const finding = status === 'violated' ? 'violated' : 'inconclusive';
-      if (enforce !== true)
-        checklist.remark(check, 'not-enforced', `${finding}, but not enforced without --invariants`);
-      else if (status === 'violated') checklist.fail(check);
+      if (status === 'violated') checklist.fail(check);
       else checklist.leaveUndecided(check, message);
     }
   }
   for (const check of checklist.pending('invariant', 'property')) {
     const held = safety?.held.find(({ kind, name }) => kind === check.kind && name === check.name);
-    if (enforce === false) checklist.remark(check, 'option', 'disabled by --no-invariants');
+    if (isDisabled) checklist.remark(check, 'option', 'disabled by --no-invariants');
     else if (!isMatched) checklist.leaveUndecided(check, 'the trace did not match to its end');
     else if (held?.remainder !== undefined)
       checklist.remark(check, held.remainder.waiver, held.remainder.reason);
     else if (held !== undefined) checklist.pass(check, { unit: 'states', count: 1 });
     else if (check.kind === 'property' && safety?.lacksProperties === true)
       checklist.remark(check, 'no-module');
-    else if (enforce !== true) checklist.remark(check, 'not-enforced');
   }
 }
 
 /** Returns one message per kind of skipped line, for `TraceEvidence.uncompared`. */
-export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
+export function skippedReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
   return skippedLines.map(({ file, count, lines, reason, isGap }) => {
-    if (isGap === true)
-      return `${file}: line ${lines[0]} marks a gap (${reason}), which --strict does not allow`;
+    if (isGap === true) return `${file}: line ${lines[0]} marks a gap (${reason})`;
     const subject =
       count === 1 ? `line ${lines[0]} was` : `${count} lines, starting with line ${lines[0]}, were`;
-    return `${file}: ${subject} skipped (${reason}), which --strict does not allow`;
+    return `${file}: ${subject} skipped (${reason})`;
   });
 }

@@ -1,4 +1,4 @@
-import type { Unchecked } from '@synod/checklist/internal';
+import type { Allowance, Unchecked } from '@synod/checklist/internal';
 import type { Conjunct, Difference } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
 import type { SkippedLines } from '../trace.js';
@@ -42,6 +42,8 @@ export interface TraceReport {
   readonly invariants?: readonly InvariantReport[];
   /** What the verdict does not cover, and why. */
   readonly unchecked?: readonly Unchecked[];
+  /** The doubts that the model's cfg file allows, if any. */
+  readonly allowed?: readonly Allowance[];
   /** For a store's rotated trace files, the range of the execution that they cover. */
   readonly covered?: CoveredRange;
   /** For a conforming trace of the Paxos or Raft kit, how often it reaches each situation, such as a truncation. */

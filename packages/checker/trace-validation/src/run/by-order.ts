@@ -2,15 +2,11 @@
 import { InputError } from '@synod/tla';
 import { type AuditRequest, searchWithCausalPasses } from '../causal/audit.js';
 import { ProcessLogs } from '../causal/process-logs.js';
-import type { PassRequest } from '../causal/report-pass.js';
 import { CausalValidator } from '../causal/validator.js';
-import { concludeTrace } from '../report/conclude-trace.js';
-import { uncheckedInvariants } from '../safety/invariants.js';
 import { RunValidator, type StreamValidator } from '../stream/run-validator.js';
 import { blockEvents } from '../stream/sizes.js';
 import type { StreamedRun } from '../stream/window-report.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { defersInvariants, invariantNames } from './plan.js';
 import { type ReportedRun, type ReportNeeds, type ReportOptions, reportRun } from './report-run.js';
 
 /** Returns a validator for a run that is read batch by batch. */
@@ -60,27 +56,9 @@ export function reportWhole(
   if (trace.header.order === 'clock')
     return searchWithCausalPasses(request, () => new ProcessLogs(files).add(trace.events), search);
   if (trace.header.order !== 'causal') return search(options);
-  const run = reportCausal(trace, { ...request, needsGraph: needs.needsGraph, needsStates: true });
+  const validator = new CausalValidator({ ...request, needsGraph: needs.needsGraph, needsStates: true });
+  validator.push(trace.events);
+  const run = validator.finish() as ReportedRun;
   if (!(run.result instanceof InputError)) options.onJudged?.(run.result);
   return run;
-}
-
-function reportCausal({ events }: Trace, request: PassRequest): ReportedRun {
-  const { model, options, files } = request;
-  const report = (invariants: boolean | undefined): ReportedRun => {
-    const validator = new CausalValidator({ ...request, options: { ...options, invariants } });
-    validator.push(events);
-    return validator.finish() as ReportedRun;
-  };
-  if (!defersInvariants(model, options)) return report(options.invariants);
-  const names = invariantNames(model);
-  const steps = report(false);
-  const full = report(undefined);
-  if (steps.result instanceof InputError) return steps;
-  if (!(full.result instanceof InputError)) return full;
-  const safety = {
-    problems: [uncheckedInvariants(names, full.result.message, { file: files[0] })],
-    held: [],
-  };
-  return { ...steps, report: concludeTrace(steps.report, { ...steps.evidence, safety }, options) };
 }

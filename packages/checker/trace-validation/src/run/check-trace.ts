@@ -12,8 +12,8 @@ import type { AuditRequest } from '../causal/audit.js';
 import { eventCount } from '../events.js';
 import { reportInstances } from '../partition/validator.js';
 import { batchesOf } from '../read/parser.js';
-import { denyInReport } from '../report/conclude-trace.js';
 import type { TraceReport } from '../report/report.js';
+import { settleReport } from '../report/settle-report.js';
 import type { InvariantOptions } from '../safety/invariants.js';
 import { reportOptionKinds, searchOptionsOf } from '../search/options.js';
 import { countShortRun } from '../stream/shared-states.js';
@@ -37,7 +37,7 @@ export interface CheckedTrace {
  *
  * @param files the trace's file names, for messages
  * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
- * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant (code `invariant`) or another
+ * corrupt line, reaches a search limit (code `limit`), or leaves an invariant (code `invariant`) or another
  * check (code `unchecked`) undecided
  */
 export function checkTrace(
@@ -74,12 +74,12 @@ export function decideTrace(
   needsGraph = false,
 ): CheckedTrace {
   const { report: found, result } = reporterOf(trace)(trace, { model, files, options }, { needsGraph });
-  const report = denyInReport(found, options);
+  const report = settleReport(found, options);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
   if (reason !== undefined) throw new InputError(code, reason, validation.outcome.first?.place);
-  const isInvariant = options.invariants === true && hingesOnInvariant(found);
+  const isInvariant = hingesOnInvariant(found);
   throw new InputError(isInvariant ? 'invariant' : 'unchecked', report.reason as string);
 }
 
@@ -107,10 +107,10 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
-  return denyInReport(reportInMemory(trace, { model, files, options }), options);
+  return settleReport(reportInMemory(trace, { model, files, options }), options);
 }
 
-/** Like `reportTrace`, without `deny`. */
+/** Like `reportTrace`, before `settleReport`. */
 export function reportInMemory(trace: Trace, request: Omit<AuditRequest, 'log'>): TraceReport {
   const { model, options } = request;
   const needsStates = options.onJudged !== undefined;

@@ -16,7 +16,7 @@ import { lineOrderReason } from '../line-order.js';
 import {
   concludeTrace,
   type MatchReport,
-  strictReasons,
+  skippedReasons,
   type TraceEvidence,
 } from '../report/conclude-trace.js';
 import {
@@ -87,8 +87,6 @@ export interface TraceValidator extends Pick<Model, 'name' | 'warnings'> {
 
 /** Options for `reportTrace`. */
 export interface ReportOptions extends RemarkOptions, InvariantOptions {
-  /** Makes an otherwise conforming trace inconclusive if any of it was skipped or not compared. */
-  readonly strict?: boolean | undefined;
   /** On a divergence, searches for an unrecorded action that would make the trace conform. */
   readonly suggestHidden?: boolean | undefined;
   /** On a divergence, searches for a minimal subtrace that diverges for the same reason. */
@@ -142,13 +140,10 @@ export function reportRun(
     const skipped = [...new Set([...(part.summary?.uncompared ?? []), ...validation.warnings])];
     warnings.push(...model.warnings, ...skipped, ...(result.assumptions ?? []));
     const match = matchOutcome(result, options, explains, (warning) => warnings.push(warning));
-    // `--engine model` checks invariants only on request: it has no cfg file, and its invariants are theorems that are
-    // slow to evaluate with many ballots.
-    const skipsSafety = reason !== undefined || ('judge' in model && options.invariants !== true);
-    const safety = skipsSafety ? undefined : checkSafety(validation, options);
+    const safety = reason === undefined ? checkSafety(validation, options) : undefined;
     const hasTimedOut = options.expired?.() === true;
     warnings.push(...new ScanTally().add(space).warnings(hasTimedOut ? 0 : outcome.matched, hasTimedOut));
-    const uncompared = [...strictReasons(trace), ...skipped];
+    const uncompared = [...skippedReasons(trace), ...skipped];
     const bounds = ballots === undefined ? {} : { ballots };
     const matched = (part.from?.position ?? 0) + outcome.matched;
     const found = { ...common, matched, ...bounds, ...match, seconds: seconds() };
@@ -236,7 +231,7 @@ function matchOutcome(
 ): MatchOutcome {
   if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
   if (result.validation.outcome.conforms) return { verdict: 'conforms' };
-  const reason = lineOrderReason(result.validation, options);
+  const reason = lineOrderReason(result.validation);
   if (reason !== undefined) return { verdict: 'could not tell', reason };
   if (!explains) return { verdict: 'diverges' };
   return { verdict: 'diverges', divergence: divergenceOf(result, options, warn) };

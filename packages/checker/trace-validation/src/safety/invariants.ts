@@ -30,11 +30,7 @@ import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
 
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {
-  /**
-   * `true`: the verdict is `diverges` if an invariant or a safety property of the cfg file is violated, and inconclusive
-   * if one cannot be decided. `false`: neither is evaluated. By default, violated and undecided invariants are only
-   * warnings, and properties are not evaluated.
-   */
+  /** `false` skips the invariants and safety properties of the cfg file. */
   readonly invariants?: boolean | undefined;
 }
 
@@ -58,7 +54,7 @@ export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
 }
 
 /**
- * Evaluates the invariants along a validated trace, and the safety properties if they are enforced. A trace may match
+ * Evaluates the invariants along a validated trace, and the safety properties. A trace may match
  * several behaviours, so one is violated only if none of them satisfies it: the trace is matched again without the
  * states and steps that violate it.
  */
@@ -69,13 +65,12 @@ export function checkSafety(matched: RunValidation, options: InvariantOptions): 
   const space = monitoredSpace(matched.space, options);
   const place = { file: matched.order.event(0, 0)?.place.file };
   const { invariants } = space;
-  const isEnforced = options.invariants === true;
   if (invariants === undefined) {
-    const reason =
-      'a state graph does not contain them. Pass its module with --spec and its cfg file with --cfg';
-    return { problems: isEnforced ? [uncheckedInvariants([], reason, place)] : [], held: [] };
+    const { namesWithoutModule: names = [] }: ExtendedSpace = space;
+    const reason = 'a state graph does not contain them. Pass its module with --spec, or --no-invariants';
+    return { problems: names.length > 0 ? [uncheckedInvariants(names, reason, place)] : [], held: [] };
   }
-  const { properties, problems: unsupported } = enforcedProperties(space, options, place);
+  const { properties, problems: unsupported } = propertiesOf(space, options, place);
   const evaluator = new SafetyEvaluator(invariants, properties, matched.from?.findings);
   const lacksProperties = space.properties === undefined;
   try {
@@ -102,9 +97,9 @@ export function checkSafety(matched: RunValidation, options: InvariantOptions): 
   }
 }
 
-/** The space in which to evaluate the enforced properties. */
+/** The space in which to evaluate the properties. */
 export function monitoredSpace(space: StateSpace, options: InvariantOptions): MonitoredSpace {
-  const { properties } = enforcedProperties(space, options, {});
+  const { properties } = propertiesOf(space, options, {});
   if (properties.every(({ monitor }) => monitor === undefined)) return space;
   return interruptible(options.expired, () => withMonitors(space, properties));
 }
@@ -125,13 +120,13 @@ function revalidate(matched: RunValidation, space: StateSpace, options: SearchOp
 }
 
 /** The properties to evaluate, or a problem if they cannot be compiled. */
-function enforcedProperties(
+function propertiesOf(
   space: ExtendedSpace,
   { invariants, expired }: InvariantOptions,
   place: Place,
 ): { readonly properties: readonly SpaceProperty[]; readonly problems: readonly InvariantReport[] } {
   const names = space.checks?.config?.properties ?? [];
-  if (invariants !== true || names.length === 0 || space.properties === undefined)
+  if (invariants === false || names.length === 0 || space.properties === undefined)
     return { properties: [], problems: [] };
   try {
     return { properties: interruptible(expired, space.properties), problems: [] };
@@ -292,7 +287,7 @@ function undecidedReport(
 /** An evaluator of the invariants and properties that the options ask for, in the result of `monitoredSpace`. */
 export function safetyEvaluatorOf(space: StateSpace, options: InvariantOptions): SafetyEvaluator {
   const invariants = options.invariants === false ? [] : (space.invariants ?? []);
-  return new SafetyEvaluator(invariants, enforcedProperties(space, options, {}).properties);
+  return new SafetyEvaluator(invariants, propertiesOf(space, options, {}).properties);
 }
 
 interface ViolationPlace {

@@ -18,7 +18,6 @@ export const searchOptionKinds: OptionKinds<SearchOptions> = {
 export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
   ...searchOptionKinds,
   invariants: 'boolean',
-  strict: 'boolean',
   ...remarkOptionKinds,
   suggestHidden: 'boolean',
   shrink: 'boolean',
@@ -36,7 +35,7 @@ export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
 export function checkSearchOptions(options: SearchOptions, owner: string): readonly string[] {
   checkOptions<object>(options, reportOptionKinds, owner);
   return Object.entries(options)
-    .filter(([name, value]) => Boolean(value) && ['invariants', 'strict', 'deny'].includes(name))
+    .filter(([name, value]) => Boolean(value) && ['invariants', 'allow', 'deny'].includes(name))
     .map(([name]) => `${owner} checks only the steps of a trace, and ignores "${name}"; use reportTrace.`);
 }
 

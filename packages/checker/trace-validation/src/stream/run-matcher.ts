@@ -109,11 +109,6 @@ export class RunMatcher {
     return this.failure !== undefined && this.failure !== 'undecided' && this.events > 0;
   }
 
-  /** Whether an invariant or an enforced property is known to be violated. */
-  get isViolated(): boolean {
-    return this.search?.violatedAt !== undefined;
-  }
-
   /** Names the formula that makes the run slow, if there is one. */
   get slowFormula(): string | undefined {
     return this.#matcher?.slowFormula(this.#position, this.request.options.expired?.())[0];
@@ -248,7 +243,7 @@ export class RunMatcher {
         if ('event' in end && !this.violatingWindows.has(key))
           this.violatingWindows.set(key, search.history.recent());
       // A lost record makes a violation inconclusive, so there is more to learn from the later events.
-      const mayEnd = isFollowed && options.invariants === true && this.causal === undefined;
+      const mayEnd = isFollowed && this.causal === undefined;
       if (mayEnd && search.violatedAt && earlierLoss(log.leftOut ?? [], search.violatedAt) === undefined)
         this.failure ??= 'violated';
       if (this.#setback !== undefined && options.expired?.() === true)

@@ -1,14 +1,12 @@
 import { once } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceOf } from '../events.js';
-import { unexplained } from '../explain/violation.js';
-import type { InvariantReport, TraceReport } from '../report/report.js';
+import type { TraceReport } from '../report/report.js';
 import { type ReportOptions, reportRun } from '../run/report-run.js';
-import { violations } from '../safety/invariants.js';
 import { fileRanks } from '../stamps.js';
 import { compareTimes } from '../times.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { type Checkpoint, violationOf } from './checkpoint.js';
+import type { Checkpoint } from './checkpoint.js';
 import { History } from './history.js';
 import { RunMatcher } from './run-matcher.js';
 import { countShortRun } from './shared-states.js';
@@ -21,18 +19,6 @@ export type StreamValidator = Pick<RunValidator, keyof RunValidator>;
 /** Validates a run of any length. It leaves the verdict to `reportRun`, which continues where the matching has ended. */
 export class RunValidator extends RunMatcher {
   readonly #started = performance.now();
-
-  /** The invariants that every behaviour has violated so far. They stand even if the rest of the run is never matched. */
-  get violatedInvariants(): readonly InvariantReport[] {
-    const checkpoint = this.search?.history.head.checkpoint;
-    if (checkpoint?.isExhaustive !== true) return [];
-    const found = violations([...checkpoint.findings.failedNames], (names) => {
-      const end = checkpoint.restricted.get(violationOf(names.length === 1 ? names[0] : undefined).key);
-      if (end === undefined || !('event' in end)) return undefined;
-      return { place: (end.event ?? this.request.log.header).place, isInitial: end.event === undefined };
-    });
-    return found.map((problem) => ({ ...problem, explanation: unexplained('the validation was cut short') }));
-  }
 
   /**
    * While following: the report on the events whose predecessors have arrived, unless they are known to match. It may

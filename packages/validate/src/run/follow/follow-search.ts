@@ -71,7 +71,6 @@ async function followRun(
   validator.throwIfFailed();
   const decisions = watchDecisions(header);
   const stopReviews = reviewPeriodically(validator, { onFailure: () => stop.abort(), onWarning });
-  let hasWarned = false;
   let earlierLosses: readonly SkippedLines[] = [];
   try {
     for await (const batch of stream.batches) {
@@ -88,10 +87,6 @@ async function followRun(
         break;
       }
       earlierLosses = stream.leftOut.filter(({ damaged }) => damaged !== undefined);
-      if (!hasWarned && header.order === 'total' && validator.isViolated) {
-        hasWarned = true;
-        for (const { message } of validator.finish().report.invariants ?? []) onWarning(message);
-      }
       const status = header.order === 'total' ? 'conform so far' : 'read';
       progress(
         `${name}: ${validator.events} events ${status}; ${validator.slowFormula ?? 'waiting for more'}`,
@@ -133,7 +128,7 @@ async function followInstances(
     model: target,
     files: [file],
     options: { ...reportOptions(options, isHeldBack ? withGrace(search) : search), engine },
-    onWarning: (message) => options.onWarning?.(message),
+    isFollowed: true,
     createArchive,
   });
   hooks.onIdle = () => {

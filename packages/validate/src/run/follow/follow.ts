@@ -1,4 +1,4 @@
-import { type Remark, reasonFor } from '@synod/checklist/internal';
+import { remarkOn } from '@synod/checklist/internal';
 import { counted } from '@synod/tla/internal';
 import { type Input, openInput, streamInput } from '@synod/tla/node/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
@@ -7,8 +7,9 @@ import { followInput } from '../../choose/engines.js';
 import type { EngineContext, Following } from '../../context.js';
 import { classify, peekStart } from '../../find/inputs.js';
 import { untilAborted } from '../../find/until-aborted.js';
-import type { Settings } from '../../options.js';
 import { untilStopped } from './until-stopped.js';
+
+const lostLines = { kind: 'comparison', name: 'the lines lost in a rotation' } as const;
 
 /**
  * Validates a trace while it is being written, until it diverges, the timeout expires or the signal is aborted. A pipe or a
@@ -28,10 +29,16 @@ export function followFile(path: string, context: EngineContext): Promise<TraceR
     });
     try {
       const found = await followInput(await classify(input, context.mapping, true), context, following);
-      const report = { ...withUnreadFiles(found, unread), warnings: [...losses, ...found.warnings] };
-      const timeout = `${input.name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
-      const isLate = stop.signal.reason === 'timeout';
-      return withUnreadLines(report, isLate ? timeout : undefined, [...losses], context.options);
+      const unchecked = [
+        ...(found.unchecked ?? []),
+        ...unread.map((name) => remarkOn({ kind: 'comparison', name }, 'unread-files')),
+        ...Array.from(losses, (loss) => remarkOn(lostLines, 'skipped-lines', loss)),
+      ];
+      const report = { ...found, unchecked, warnings: [...losses, ...found.warnings] };
+      if (stop.signal.reason !== 'timeout' || report.verdict !== 'conforms') return report;
+      const reason = `${input.name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
+      const rest = { kind: 'trace', name: report.files.join(', '), status: 'undecided', reason } as const;
+      return { ...report, verdict: 'could not tell', reason, unchecked: [...unchecked, rest] };
     } finally {
       input.close();
     }
@@ -48,26 +55,4 @@ async function openGrowing(
   await peekStart(input);
   if (input.isGzipFile()) return input;
   return streamInput(input, tail(path, stop.signal, { onIdle: () => hooks.onIdle?.(), ...listener }));
-}
-
-function withUnreadFiles(report: TraceReport, files: readonly string[]): TraceReport {
-  return files.length === 0 ? report : withWaiver(report, files.join(', '), 'unread-files');
-}
-
-/** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */
-function withUnreadLines(
-  report: TraceReport,
-  timeout: string | undefined,
-  [loss]: readonly string[],
-  { strict }: Settings,
-): TraceReport {
-  const reason = timeout ?? loss;
-  if (reason === undefined || report.verdict !== 'conforms') return report;
-  if (timeout !== undefined || strict === true) return { ...report, verdict: 'could not tell', reason };
-  return withWaiver(report, 'the lines lost in a rotation', 'skipped-lines');
-}
-
-function withWaiver(report: TraceReport, name: string, waiver: Remark): TraceReport {
-  const check = { kind: 'comparison', name, status: 'waived', waiver, reason: reasonFor(waiver) } as const;
-  return { ...report, unchecked: [...(report.unchecked ?? []), check] };
 }

@@ -38,7 +38,7 @@ export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
   ) => Promise<{ readonly reason?: string; readonly warning?: string }>;
   /** What a conforming trace does not show. */
   readonly doubts: (trace: Trace) => Promise<ReturnType<typeof doubtsOf>>;
-  /** The invariants as TLC evaluated them, and the safety properties if they are enforced. */
+  /** The invariants as TLC evaluated them, and the safety properties. */
   readonly safety: (
     trace: Trace,
     outcome: TlcTraceOutcome,
@@ -96,7 +96,7 @@ export async function openTlcChecks(
     doubts: (trace) => findDoubts(trace, validate),
     async safety(trace, outcome, options) {
       const held = outcome.invariants.length === 0 ? heldInvariants(invariants) : [];
-      if (options.invariants !== true || properties.length === 0 || !outcome.conforms)
+      if (options.invariants === false || properties.length === 0 || !outcome.conforms)
         return { problems: outcome.invariants, held };
       const result = await validate(trace);
       if (typeof result === 'string' || !result.validation.outcome.conforms) {

@@ -14,7 +14,7 @@ import {
   type ModelValidation,
   reorderedAt,
   reportInMemory,
-  strictReasons,
+  skippedReasons,
   type Trace,
   type TraceReport,
   traceReportFields,
@@ -155,7 +155,7 @@ async function reportJob(
     const evidence = {
       space: checks,
       safety: await checks.safety(traces[i] as Trace, outcome, options),
-      uncompared: [...strictReasons(trace), ...uncompared],
+      uncompared: [...skippedReasons(trace), ...uncompared],
       reordered: reorderedAt(trace, target, options, true),
       byTime: trace.header.byTime,
       actions: loggedActions(trace),
@@ -177,8 +177,7 @@ async function matchOutcome(
   const { trace } = execution;
   const { options, search, tlc, checks } = context;
   if (outcome.conforms) return { verdict: 'conforms' };
-  const gap =
-    corruptLineReason({ outcome }, trace) ?? gapReason(trace) ?? lineOrderReason({ trace }, options);
+  const gap = corruptLineReason({ outcome }, trace) ?? gapReason(trace) ?? lineOrderReason({ trace });
   if (gap !== undefined) return { verdict: 'could not tell', reason: gap };
   const result = target && tryBuiltInEngine(target, execution, context);
   if (result instanceof InputError && fitted !== undefined) return inconclusiveVerdict(result);

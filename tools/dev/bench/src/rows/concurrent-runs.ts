@@ -17,7 +17,7 @@ interface Variant {
 export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext): readonly Benchmark[] {
   const correct = join(scratch, 'correct.ndjson');
   const row = (id: string, workload: Workload, events: number, variant?: Variant): Benchmark => {
-    const options = [...writeModel(join(scratch, `${id}.cfg`), workload, events), '--strict', '--invariants'];
+    const options = writeModel(join(scratch, `${id}.cfg`), workload, events);
     const input = join(scratch, variant ? 'variant.ndjson' : 'parts');
     const args = ['validate', ...(variant ? [] : ['--together']), input, ...options];
     const command = {

@@ -56,14 +56,7 @@ function row(
   const conforms = workload.lastParams === undefined;
   const command = synodCommand(
     root,
-    [
-      'validate',
-      ...(hasFilePerNode ? ['--together', parts] : [file]),
-      ...model,
-      '--strict',
-      '--invariants',
-      '--json',
-    ],
+    ['validate', ...(hasFilePerNode ? ['--together', parts] : [file]), ...model, '--json'],
     [`"matched": ?${conforms ? events : events - 1}\\b`],
   );
   return {

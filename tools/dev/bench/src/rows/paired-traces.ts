@@ -40,7 +40,7 @@ export function lengthBenchmarks(bench: BenchContext): readonly Benchmark[] {
     const row = (events: number): Row => {
       const id = `${name}-${events}`;
       const model = writeModel(join(bench.scratch, `${id}.cfg`), workload, events);
-      return { id, workload, events, options: [...model, '--invariants'] };
+      return { id, workload, events, options: model };
     };
     const [short, medium, long] = [row(1000), row(9000), row(12_000)];
     return [
@@ -66,11 +66,11 @@ export function publicBenchmarks(bench: BenchContext): readonly Benchmark[] {
     logProgress('skipping the public specifications: they need --public DIR');
     return [];
   }
-  const row = (id: string, workload: PublicWorkload, events: number, check = '--invariants'): Row => ({
+  const row = (id: string, workload: PublicWorkload, events: number, ...flags: string[]): Row => ({
     id,
     workload,
     events,
-    options: ['--spec', join(publicDir, workload.spec), '--cfg', join(publicDir, workload.cfg), check],
+    options: ['--spec', join(publicDir, workload.spec), '--cfg', join(publicDir, workload.cfg), ...flags],
   });
   const { etcd, ...others } = publicWorkloads;
   const goal: Goal = { type: 'cpu', max: 0.33 };
@@ -94,7 +94,7 @@ function paired(bench: BenchContext, group: Group, rows: readonly Row[]): readon
   const file = join(scratch, 'paired.ndjson');
   return rows.map(({ id, workload, events, options, goal }) => {
     const conforms = workload.lastEvent === undefined;
-    const args = ['validate', file, ...options, '--strict', '--json'];
+    const args = ['validate', file, ...options, '--json'];
     const matched = `"matched": ?${conforms ? events : events - 1}\\b`;
     const variant = (name: string, clone: string): Variant => ({
       name,

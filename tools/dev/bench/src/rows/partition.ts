@@ -18,17 +18,7 @@ export async function partitionBenchmarks({ root, scratch }: BenchContext): Prom
   ): Promise<Variant> => {
     const map = join(scratch, `orders-${partitionBy}-${final}.json`);
     await writeOrderMapping(map, { partitionBy, final });
-    const args = [
-      'validate',
-      logOf(orders),
-      '--map',
-      map,
-      '--spec',
-      spec,
-      '--strict',
-      '--invariants',
-      '--json',
-    ];
+    const args = ['validate', logOf(orders), '--map', map, '--spec', spec, '--json'];
     const expected = [
       '"verdict": ?"conforms"',
       `"matched": ?${events},`,

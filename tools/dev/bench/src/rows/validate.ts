@@ -14,7 +14,7 @@ export function validateBenchmarks({ root, scratch }: BenchContext): readonly Be
       name: `--engine ${engine}`,
       command: synodCommand(
         root,
-        ['validate', file, '--spec', spec, '--engine', engine, '--strict', '--json'],
+        ['validate', file, '--spec', spec, '--engine', engine, '--json'],
         ['"verdict": ?"conforms"', `"matched": ?${events},`],
       ),
     });

@@ -14,7 +14,7 @@ it('writes a trace that conforms until the suggested line is changed, and a work
   const line = Number(/"red" to "blue" in line (\d+)/.exec(log.mock.calls.join())?.[1]);
 
   const file = join(repository, 'synod/example.ndjson');
-  expect(await validateTraces([file], { strict: true })).toMatchObject({
+  expect(await validateTraces([file])).toMatchObject({
     verdict: 'conforms',
     unchecked: [],
   });

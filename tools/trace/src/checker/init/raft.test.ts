@@ -15,7 +15,7 @@ it('writes a trace that conforms until the suggested line is deleted, and a work
   const deleted = Number(/delete line (\d+) of synod\/example.ndjson/.exec(log.mock.calls.join())?.[1]);
 
   const file = join(repository, 'synod/example.ndjson');
-  expect(await validateTraces([file], { strict: true })).toMatchObject({
+  expect(await validateTraces([file])).toMatchObject({
     verdict: 'conforms',
     unchecked: [],
   });

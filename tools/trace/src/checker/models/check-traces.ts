@@ -1,5 +1,5 @@
 // Validates the traces of a command that also checks models, and gives each run a row.
-import { Checklist, settle } from '@synod/checklist/internal';
+import { Checklist } from '@synod/checklist/internal';
 import { escapeInvisible } from '@synod/conformance/text/internal';
 import { openProject } from '@synod/models/internal';
 import { counted } from '@synod/tla/internal';
@@ -14,9 +14,17 @@ import type { TracesJob } from './job.js';
 import { type JobResult, type Row, undecidedRow } from './row.js';
 
 export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promise<JobResult> {
-  const { library = [], constant = [], deny = [], timeout, html, color } = flags;
-  const shared = { library, constant, deny, color, ...(timeout && { timeout }), ...(html && { html }) };
-  const options = job.hasOwnOptions ? flags : { ...shared, strict: true, invariants: true };
+  const { library = [], constant = [], allow = [], deny = [], timeout, html, color } = flags;
+  const shared = {
+    library,
+    constant,
+    allow,
+    deny,
+    color,
+    ...(timeout && { timeout }),
+    ...(html && { html }),
+  };
+  const options = job.hasOwnOptions ? flags : shared;
   const { result, viewerTraces } = await validatePaths(
     () => openProject(job.project),
     job.traces,
@@ -40,7 +48,7 @@ export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promi
     const { cfg: _, ...rest } = report;
     const [noted] = junitCases([isAlone ? rest : { ...rest, unchecked: [] }]);
     return {
-      conclusion: settle(concludeReports([report], [], true, undefined, events), { deny }),
+      conclusion: concludeReports([report], [], undefined, events),
       outcome: report.verdict === 'could not tell' ? 'not validated' : [outcome, ...rule].join(', '),
       reason: report.verdict === 'could not tell' ? withoutLocation(report) : undefined,
       notes: noted?.output?.split('\n') ?? [],
@@ -51,21 +59,26 @@ export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promi
       viewedModel: models[index],
     };
   });
-  const isStrict = options.strict === true || (rows.length === 0 && shard === undefined);
-  return { rows: [...rows, ...skippedFiles.map((file) => skippedRow(file, isStrict, options))], shard };
+  const isOnlyInput = rows.length === 0 && shard === undefined;
+  return { rows: [...rows, ...skippedFiles.map((file) => skippedRow(file, isOnlyInput, options))], shard };
 }
 
 function withoutLocation({ files: [file = ''], reason }: TraceReport): string | undefined {
   return reason?.startsWith(`${file}:`) === true ? reason.slice(file.length).replace(/^[:\d]+ /, '') : reason;
 }
 
-function skippedRow({ file, reason }: SkippedFile, isStrict: boolean, { deny }: ValidateOptions): Row {
+function skippedRow(
+  { file, reason }: SkippedFile,
+  isOnlyInput: boolean,
+  { allow, deny }: ValidateOptions,
+): Row {
   const check = { kind: 'trace', name: file } as const;
   const checklist = new Checklist([check]);
   checklist.remark(check, 'skipped-lines', reason);
-  const conclusion = checklist.conclude({ deny });
+  const conclusion = checklist.conclude({ allow, deny });
   const row = undecidedRow({}, `skipped: ${reason}`, { name: file, error: reason });
-  if (isStrict || conclusion.verdict !== 'passed') return { ...row, reason };
+  if (isOnlyInput) return { ...row, reason };
+  if (conclusion.verdict !== 'passed') return { ...row, conclusion, reason };
   const test = { name: file, seconds: 0, skipped: reason };
   return { ...row, conclusion, test, annotations: skippedFileAnnotations([{ file, reason }], false) };
 }

@@ -24,11 +24,11 @@ import { workflowCommand, workspace } from '../reports/annotations.js';
 import { cfgLines, instanceTotals, reasonLine, warningLines, withLocation } from './print-reports.js';
 import { recordLines, skippedFilesText } from './skipped-text.js';
 
-/** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
-export function skippedFileAnnotations(skipped: readonly SkippedFile[], strict: boolean): readonly string[] {
+/** Returns the annotation for skipped files: an error, or a warning if they are allowed. */
+export function skippedFileAnnotations(skipped: readonly SkippedFile[], isError: boolean): readonly string[] {
   const skippedText = skippedFilesText(skipped);
   if (skippedText === undefined) return [];
-  return [workflowCommand(strict ? 'error' : 'warning', {}, 'some files were not checked', skippedText, '')];
+  return [workflowCommand(isError ? 'error' : 'warning', {}, 'some files were not checked', skippedText, '')];
 }
 
 interface Annotation {
@@ -141,7 +141,7 @@ function fileOf({ files }: TraceReport): ReportPlace {
 export function junitCases(
   reports: readonly TraceReport[],
   skipped: readonly SkippedFile[] = [],
-  strict = false,
+  isError = false,
   shardLine?: string,
 ): readonly JunitCase[] {
   const cases: JunitCase[] = reports.map((report) => {
@@ -171,7 +171,7 @@ export function junitCases(
     cases.push({
       name: 'skipped files',
       seconds: 0,
-      ...(strict ? { error: skippedText } : { output: skippedText }),
+      ...(isError ? { error: skippedText } : { output: skippedText }),
     });
   // Some CI servers reject a report without a test case, which an empty shard would have.
   if (shardLine !== undefined) cases.push({ name: shardLine, seconds: 0 });

@@ -35,14 +35,11 @@ export interface ValidateOptions extends RemarkOptions, OverriddenOption {
   readonly together?: boolean;
   /** Treat the files of each directory as one execution. */
   readonly perDirectory?: boolean;
-  /** If it is given in either form, `invariants` applies to the traces that have a cfg file. */
   readonly models?: readonly string[] | false;
   readonly shard?: Shard;
   readonly follow?: boolean;
   /** Ignore cached data for a bundled model. */
   readonly fresh?: boolean;
-  readonly strict?: boolean;
-  /** If undefined, invariant violations are only warnings, and properties are not evaluated. */
   readonly invariants?: boolean;
   readonly ballots?: number;
   readonly maxFrontier?: number;
@@ -59,7 +56,7 @@ export interface ValidateOptions extends RemarkOptions, OverriddenOption {
 
 export const addValidate: CommandDefinition = defineCheckingCommand(
   `
-Validate recorded traces against a specification: every event must be a step that the specification allows. In CI, use "synod check", which adds --strict and --invariants. Exit codes: 0 all traces conform, 1 a trace diverges (the report shows where and why), 2 inconclusive or error.
+Validate recorded traces against a specification: every event must be a step that the specification allows. Exit codes: 0 all traces conform, 1 a trace diverges (the report shows where and why), 2 inconclusive or error.
 <trace...>           trace files (one JSON event per line, or an ITF or TLC JSON error trace), directories of them, or - for standard input
 --engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the enabling conditions of ReplicatedLog.tla over a sliding window of slots (window); chosen automatically by default
 --map <file>         mapping file that converts log lines in another format to events [common, selects]
@@ -70,9 +67,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --exclude <glob>     leave out the matching files and directories, such as '*Large.cfg'; can be repeated [common]
 --shard <i/n>        check only the i-th of n parts of the files, such as 2/4, in one job of a CI matrix [common]
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C [selects, alone]
---strict             exit with 2 if part of a trace was skipped or could not be compared with the specification
---invariants         exit with 1 if a trace violates an invariant or a safety property of the cfg file, and with 2 if that is inconclusive (default: only warn about invariants)
---no-invariants      do not evaluate invariants
+--no-invariants      do not evaluate invariants and safety properties
 --ballots <n>        with --engine model: highest allowed ballot number
 --max-frontier <n>   stop when more than n states match the trace so far
 --timeout <seconds>  stop after this many seconds

@@ -67,7 +67,6 @@ export async function validatePaths(
     const result = await concludeTraces(expanded, settings, {
       ...catalogueOf(openProject, options),
       ...models,
-      excusesMissingCfg: options.models !== undefined,
       // For large traces, V8's optimisation threshold is raised only after parsing, which is a hot loop that benefits
       // from early optimisation.
       beforeReading(files) {
@@ -97,7 +96,7 @@ function libraryOptions(
   signal: AbortSignal | undefined,
 ): ValidateTracesOptions {
   const { engine, ballots, map, together, perDirectory, follow, maxFrontier, timeout } = options;
-  const { strict, invariants, suggestHidden, shrink, shard } = options;
+  const { invariants, suggestHidden, shrink, shard } = options;
   return {
     ...selectionOf(options),
     engine,
@@ -107,7 +106,7 @@ function libraryOptions(
     perDirectory,
     follow,
     maxFrontier,
-    strict,
+    allow: options.allow,
     deny: options.deny,
     invariants,
     suggestHidden,

@@ -40,20 +40,20 @@ export async function printReports(
   viewerTraces: readonly ValidatedTrace[],
 ): Promise<void> {
   const { executions: reports, skippedFiles: skipped } = result;
-  const rejectsSkipped =
-    options.strict === true ||
-    result.conclusion.unchecked.some(({ deniedWaiver }) => deniedWaiver === 'skipped-lines');
+  const skippedNames = new Set(skipped.map(({ file }) => file));
+  const ofSkipped = result.conclusion.unchecked.filter(({ name }) => skippedNames.has(name));
+  const rejectsSkipped = ofSkipped.some(({ status }) => status === 'undecided');
   const skippedText = skippedFilesText(skipped);
   const shardLine = result.shard && shardText(result.shard, 'files');
   for (const report of reports) {
     const reason = reasonLine(report);
-    // With `--strict`, a warning becomes the reason.
-    for (const line of warningLines(report)) if (line !== reason) console.error(`synod: warning: ${line}`);
+    for (const line of warningLines(report))
+      if (reason?.includes(line) !== true) console.error(`synod: warning: ${line}`);
     if (reason !== undefined) console.error(`synod: ${reason}`);
     if (report.excerpt !== undefined) console.error(report.excerpt);
   }
-  if (skippedText !== undefined && options.strict === true)
-    console.error(`synod: ${skippedText}: --strict does not allow skipped files`);
+  if (rejectsSkipped)
+    for (const line of uncheckedLines(ofSkipped)) console.error(`synod: ${escapeInvisible(line)}`);
   // The code for each report format is imported only if that format is requested.
   if (options.json === true) console.log(reportsJson(result));
   // If every trace is inconclusive, the messages above are the whole report.

@@ -9,7 +9,7 @@ const { dir, write, files, lines, run } = createGenerateFixture();
 /** Asserts that all traces in a directory conform. */
 async function expectAllConform(name: string, ...args: readonly string[]): Promise<void> {
   const paths = files(name).map((file) => join(name, file));
-  const { status, stdout, stderr } = await run('validate', ...paths, ...args, '--strict');
+  const { status, stdout, stderr } = await run('validate', ...paths, ...args);
   expect({ status, stderr }, stdout.slice(-2000)).toEqual({ status: 0, stderr: '' });
 }
 

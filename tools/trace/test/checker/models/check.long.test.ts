@@ -181,7 +181,7 @@ describe('a folder of models', () => {
     ['specs/Dock.tla extra', `arguments for 'check'`],
     ['specs/Dock.tla --zzz', 'synod check --help'],
     ['run.ndjson --zzz', 'synod check --help'],
-    ['specs --strict', '--strict does not apply to models'],
+    ['specs', '--strict does not apply to models'],
     ['specs --fresh', '--fresh does not apply to models'],
     ['specs --tlc', '--tlc does not apply to models'],
     ['specs --duration 3', '--duration requires --simulate'],

@@ -17,7 +17,7 @@ for (const directory of ['specs', 'node_modules/synod'])
 
 function validate(
   actions: readonly string[],
-  options: { readonly invariants?: boolean } = { invariants: true },
+  options: { readonly invariants?: boolean } = {},
   directory = 'specs',
 ): ReturnType<typeof concludeTraces> {
   const lines = [{ trace: 1, spec: 'Stock' }, ...actions.map((action) => ({ action, params: ['nut'] }))];
@@ -31,7 +31,7 @@ const placesOf = (lines: readonly string[]): readonly string[] =>
 const overbooking = ['Reserve', 'Reserve'];
 
 describe.each([
-  ['a violated invariant', overbooking, { invariants: true }, 'error', 15, 'reserved[nut] = 2'],
+  ['a violated invariant', overbooking, {}, 'error', 15, 'reserved[nut] = 2'],
   ['an invariant that is not enforced', overbooking, {}, 'warning', 15, 'reserved[nut] = 2'],
   ['a rejected step', ['Reserve', 'Ship', 'Reserve'], {}, 'error', 7, 'shelf[nut] = 0'],
 ])('%s', (_, actions, options, level, line, read) => {

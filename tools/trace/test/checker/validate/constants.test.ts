@@ -34,7 +34,7 @@ it.each([
     const trace = write('run.ndjson', [JSON.stringify({ trace: 1, ...header }), event]);
     const map = write('map.json', JSON.stringify({ map: 1, ...header, lines: [{ action: '$.action' }] }));
     for (const input of [[trace], [write('run.log', [event]), '--map', map]])
-      expect(await validate([...input, '--spec', 'Cart.tla', '--strict'])).toMatchObject(
+      expect(await validate([...input, '--spec', 'Cart.tla'])).toMatchObject(
         Item === same ? { status: 0, stderr: '' } : refusal,
       );
   }

@@ -35,7 +35,7 @@ async function validateWithTlc(
 }
 
 it('reports a violation at its line, in text, annotations and JUnit', slow, async () => {
-  const args = [overdrawn, '--spec', 'Till.tla', '--invariants', '--junit', 'report.xml'];
+  const args = [overdrawn, '--spec', 'Till.tla', '--junit', 'report.xml'];
   const { status, stdout, stderr } = await validate(args, { env: { GITHUB_ACTIONS: 'true' } });
   expect(stdout).toMatch(/^run\.ndjson:2: invariant NeverNegative is violated/);
   expect(stderr).toMatch(/^::error file=.*run\.ndjson,line=2,/);
@@ -44,7 +44,7 @@ it('reports a violation at its line, in text, annotations and JUnit', slow, asyn
 });
 
 it('stops --follow at an invariant violation', slow, async () => {
-  expect((await validate([overdrawn, '--spec', 'Till.tla', '--invariants', '--follow'])).status).toBe(1);
+  expect((await validate([overdrawn, '--spec', 'Till.tla', '--follow'])).status).toBe(1);
 });
 
 it('evaluates invariants with TLC', slow, async () => {
@@ -55,7 +55,7 @@ it('evaluates invariants with TLC', slow, async () => {
     { ...till, init: { cash: 10 } },
     { action: 'Pay', params: [1] },
   ]);
-  const reports = await validateWithTlc([...files, broken, '--spec', 'Till.tla', '--invariants']);
+  const reports = await validateWithTlc([...files, broken, '--spec', 'Till.tla']);
   expect(reports.map(({ verdict, reason = '' }) => [verdict, reason])).toEqual([
     ...invariantCases.map(({ verdict, reason: message = '' }): readonly unknown[] => [
       verdict,
@@ -125,8 +125,8 @@ describe.each(['spec', 'graph', 'tlc'])('the %s engine', (engine) => {
   });
 
   it('enforces a safety property', slow, async () => {
-    expect((await run(['Up', 'Up'], '--invariants')).status).toBe(0);
-    const violated = await run(['Up', 'Down'], '--invariants');
+    expect((await run(['Up', 'Up'])).status).toBe(0);
+    const violated = await run(['Up', 'Down']);
     expect([violated.status, violated.stdout]).toEqual([
       1,
       expect.stringContaining('dial.ndjson:3: property Grows'),

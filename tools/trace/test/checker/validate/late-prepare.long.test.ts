@@ -49,7 +49,7 @@ describe.each<[string, object, string[]]>([
   ['a followed run', { ...bounded, ...own }, ['--follow']],
   ['a causal run', { ...own, order: 'causal' }, []],
   ['a compiled run with clocks', { ...bounded, order: 'clock' }, []],
-  ['TLC', own, ['--engine', 'tlc', '--invariants']],
+  ['TLC', own, ['--engine', 'tlc']],
 ])('with %s', slow, (_, header, args) => {
   it('accepts a late prepare, and the proposal that it makes the proposer repeat', async () => {
     expect(await run([...voted, late, propose(0, 'v1'), ...next], header, args)).toMatch(/^exit 0/);

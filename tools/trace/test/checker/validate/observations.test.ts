@@ -27,7 +27,7 @@ async function run(command: string, lines: readonly object[]): Promise<string> {
 }
 
 describe.each(['graph', 'spec', 'model'])('"step": false with --engine %s', { timeout: 60_000 }, (engine) => {
-  const command = `validate --strict --shrink --engine ${engine}`;
+  const command = `validate --shrink --engine ${engine}`;
 
   it('takes no step, unlike other events without an action', async () => {
     expect(await run(command, [header, ...oneVote, decision])).toMatch(

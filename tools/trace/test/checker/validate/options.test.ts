@@ -81,13 +81,7 @@ describe('options', () => {
     const result = await optionError('--help').finally(() => write.mockRestore());
     expect(result).toBe('(outputHelp)');
     const help = written.join('');
-    for (const option of [
-      '--together',
-      '--suggest-hidden',
-      '--max-frontier <n>',
-      '--html <file>',
-      '--strict',
-    ]) {
+    for (const option of ['--together', '--suggest-hidden', '--max-frontier <n>', '--html <file>']) {
       expect(help).toContain(`  ${option} `);
     }
     expect(help.replaceAll(/\s+/g, ' ')).toContain('Exit codes: 0 all traces conform, 1 a trace diverges');

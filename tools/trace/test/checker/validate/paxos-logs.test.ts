@@ -37,7 +37,7 @@ async function run(
     ...changes,
   };
   const input = records.join('');
-  const options = ['--map', write('map.json', JSON.stringify(mapping)), '--strict', '--invariants', ...args];
+  const options = ['--map', write('map.json', JSON.stringify(mapping)), ...args];
   const { status, stdout, stderr } = await (args.includes('--follow')
     ? validate(['-', ...options], { input })
     : validate([write('run.log', input), ...options]));

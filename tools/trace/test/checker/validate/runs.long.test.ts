@@ -30,12 +30,11 @@ function setUp(runs: Record<string, Files>, mapping?: object) {
     cwd,
     synod: (command: string) =>
       spawnSync(process.execPath, [main, ...command.split(' ')], { cwd, encoding: 'utf8' }),
-    validate: (options: ValidateTracesOptions) =>
-      validateTraces([join(cwd, 'runs')], { map, strict: true, ...options }),
+    validate: (options: ValidateTracesOptions) => validateTraces([join(cwd, 'runs')], { map, ...options }),
   };
 }
 
-const paxosOptions = '--map map.json --engine model --strict --invariants';
+const paxosOptions = '--map map.json --engine model';
 const started = [{ ts: 1, node: 'n3', event: 'started' }];
 const [together, perDirectory] = [{ together: true }, { perDirectory: true }];
 

@@ -44,9 +44,9 @@ it.each([
   ['the initial predicate', { init: 'Endless(n)' }, []],
   ['a step', { step: 'Endless(n)' }, []],
   ['a step with --follow', { step: 'Endless(n)' }, ['--follow']],
-  ['an invariant', { cfg: 'INVARIANT Costly' }, ['--invariants']],
-  ['an invariant with --follow', { cfg: 'INVARIANT Costly' }, ['--invariants', '--follow']],
-  ['a property', { cfg: 'PROPERTY CostlyStep' }, ['--invariants']],
+  ['an invariant', { cfg: 'INVARIANT Costly' }, []],
+  ['an invariant with --follow', { cfg: 'INVARIANT Costly' }, ['--follow']],
+  ['a property', { cfg: 'PROPERTY CostlyStep' }, []],
 ])('--timeout interrupts %s', (_, parts, options) => {
   const { status, stderr } = validate(parts, [tick], options);
   expect([status, stderr]).toEqual([2, expect.stringContaining('timed out')]);
