@@ -27,7 +27,6 @@ export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from '.
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';
 export { fitToTlc } from './open/fit-to-tlc.js';
 export { openFitting } from './open/fitting.js';
-export { loggedAcceptors } from './open/infer-constants.js';
 export { canonicalText, elementsOf, nameText } from './open/json-values.js';
 export { raftTarget } from './open/raft-target.js';
 export { renamingTarget } from './open/renaming-target.js';

@@ -5,7 +5,7 @@
  */
 
 export { singlePrefixDivergence } from './divergence.js';
-export { checkRaftRun, type Members, raftActions, raftMembers } from './observed/in-memory.js';
+export { checkRaftRun, raftActions } from './observed/in-memory.js';
 export { validateObserved } from './observed/validate.js';
 export { configurationNumber } from './replicated-log/configuration.js';
 export { validateLog, validateLogs } from './replicated-log/validate.js';

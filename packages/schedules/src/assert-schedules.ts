@@ -1,12 +1,12 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { type Conclusion, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
+import { type Conclusion, concludeRun, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import { printUnchecked } from '@synod/model-testing/drive/internal';
 import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
-import { thousands } from '@synod/tla/internal';
-import { atomicStepsText, checklistOf, schedulesCheck } from './conclude.js';
+import { rejectOptions, thousands } from '@synod/tla/internal';
+import { atomicStepsText, decideSearch, schedulesCheck } from './conclude.js';
 import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
 import { captureStack, framesOf, originOf } from './run/location.js';
@@ -76,11 +76,16 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const settings = modelSettings(options);
   const validator = await openValidator(module, options, settings);
   const { name } = validator;
-  const result = await withGlobals(() => runSearch({ scenario, isInTest }, validator, options, settings));
+  const checklist = validator.checklist();
+  const rules = { ...settings, allow: [...checklist.allowed, ...(options.allow ?? [])], deny: options.deny };
+  const result = await withGlobals(() => runSearch({ scenario, isInTest }, validator, options, rules));
   const { search, sample } = result;
   const { schedules, setup } = search;
 
-  const conclusion = checklistOf(result, options).conclude(options);
+  if (module === undefined && search.hasLogged && search.failure === undefined)
+    rejectOptions('the scenario logs steps, so assertSchedules needs a specification as its first argument.');
+  decideSearch(checklist, result, options);
+  const conclusion = concludeRun(checklist, 'schedules', options);
   if (conclusion.verdict === 'inconclusive')
     throw new InputError('inconclusive', `${name}: ${inconclusiveText(conclusion, search)}`);
   if (conclusion.verdict === 'violated') {

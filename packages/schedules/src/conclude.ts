@@ -7,17 +7,15 @@ import { stoppedTimers } from './search/lazy-start.js';
 import type { ScheduleSample } from './search/random.js';
 import type { SearchResult } from './search/run-search.js';
 import type { Search } from './search/search.js';
-import { waive } from './validator.js';
 
 export const schedulesCheck: Check = { kind: 'search', name: 'the schedules' };
 
 const maxListed = 8;
 
 /** Decides the checks of a finished search. */
-export function checklistOf(result: SearchResult, options: ScheduleOptions): Checklist {
+export function decideSearch(checklist: Checklist, result: SearchResult, options: ScheduleOptions): void {
   const { search } = result;
   const { setup, validator, failure, undecided, hasLogged } = search;
-  const checklist = validator.checklist();
   checklist.add(schedulesCheck);
   const { escape } = setup.doubts;
   // Escaped work can also cause a failure, such as a hang, that Node would not produce.
@@ -31,10 +29,7 @@ export function checklistOf(result: SearchResult, options: ScheduleOptions): Che
     waiveUnexplored(checklist, result, options);
     waiveUnshown(checklist, search);
     validator.conclude(checklist);
-    for (const path of validator.table.droppedPaths)
-      waive(checklist, { kind: 'comparison', name: `the value of ${path}` }, 'dropped-value');
   }
-  return checklist;
 }
 
 function waiveUnexplored(
@@ -46,17 +41,10 @@ function waiveUnexplored(
   const { clockRead, randomDraw, cryptoDraw, timerBound, lateTimers, retainsState, caughtFailures } =
     setup.doubts;
   const skip = (name: string, waiver: Remark, reason?: string): void =>
-    waive(checklist, { kind: 'search', name }, waiver, reason);
-  if (replay !== undefined) skip('the other schedules', 'not-reproduced');
+    checklist.remark({ kind: 'search', name }, waiver, reason);
+  if (replay !== undefined) skip('the other schedules', 'option', 'only one was replayed');
   else if (sample !== undefined) skip('the other schedules', 'simulation', sampleText(search, sample));
-  if (search.isSerial)
-    skip(
-      'the races between the tasks',
-      'no-concurrency',
-      'each was spawned after the last had finished. Await them together',
-    );
-  else if (!search.hasDecided && !validator.needsEvents) skip('the races', 'no-concurrency');
-  if (search.endsEarly && !validator.needsEvents) skip('the final state', 'unawaited-tasks');
+  if (replay === undefined) doubtRaces(checklist, search);
   for (const failure of caughtFailures?.values() ?? []) skip(`the failure of ${failure}`, 'caught-failure');
   if (clockRead !== undefined && !search.review.ignoresClock)
     skip(`the other times that the clock could show${locationText(clockRead)}`, 'virtual-time');
@@ -87,21 +75,32 @@ function waiveUnexplored(
     skip(`the races during ${work}`, 'retained-state', 'it happens only once, so the search began after it');
 }
 
+/** These concern all schedules, so a replay of one cannot raise them. */
+function doubtRaces(checklist: Checklist, { isSerial, hasDecided, endsEarly, validator }: Search): void {
+  const races = { kind: 'search', name: 'the races' } as const;
+  if (isSerial)
+    checklist.remark(
+      races,
+      'no-concurrency',
+      'each task was spawned after the last had finished. Await them together',
+    );
+  if (validator.needsEvents) return;
+  if (!hasDecided) checklist.remark(races, 'no-concurrency');
+  if (endsEarly) checklist.remark({ kind: 'search', name: 'the final state' }, 'unawaited-tasks');
+}
+
 /** What the scenario itself has kept the search from finding. */
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Remark, reason?: string): void =>
-    waive(checklist, { kind: 'search', name }, waiver, reason);
+    checklist.remark({ kind: 'search', name }, waiver, reason);
   const { atomicAwaits, joins } = review.observer;
   const places = atomicAwaits.map((place) => place.replace(' at ', ''));
   if (places.length > 0) skip(`the races across the awaits at ${listText(places)}`, 'not-interleaved');
   for (const [place, { text, isSerial }] of joins.found)
     skip(`the races after spawn()${place}`, isSerial ? 'no-concurrency' : 'not-interleaved', text);
-  for (const [place, { text, token }] of review.caughtAssertions)
-    skip(
-      `the failed assertion${place} (${text})`,
-      'caught-assertion',
-      `${reasonFor('caught-assertion')}; if it is expected, throw an ordinary Error. { replay: '${token}' } runs that schedule`,
-    );
+  // Unless it is allowed, it has failed the search.
+  if (review.caughtAssertion !== undefined)
+    skip(`the failed assertion${review.caughtAssertion}`, 'caught-assertion');
   if (setup.doubts.promptReply !== undefined)
     skip(`the late replies to "${setup.doubts.promptReply}"`, 'ordered-replies');
   for (const timer of stoppedTimers) skip(`the ticks of ${timer}`, 'stopped-timer');

@@ -15,13 +15,11 @@ interface Entry {
   event?: LoggedEvent;
 }
 
-const [maxEntries, maxDroppedPaths] = [20_000, 10];
+const maxEntries = 20_000;
 
 /** Parses each distinct event once. */
 export class EventTable {
   readonly header: TraceHeader;
-  /** The first few getters of logged instances. They are not compared. */
-  readonly droppedPaths: Set<string> = new Set();
   readonly #fields: object;
   readonly #rawParameters: boolean;
   readonly #root: Entry = { children: new Map() };
@@ -62,11 +60,8 @@ export class EventTable {
 
   #serialize(source: object): string {
     const { json, dropped } = encodeLine(source);
-    for (const { path, description, isGetter } of dropped) {
-      // An omitted field would match any value.
-      if (isGetter !== true) throw new TypeError(`${path} is ${description}`);
-      if (this.droppedPaths.size < maxDroppedPaths) this.droppedPaths.add(path);
-    }
+    // An omitted field would match any value.
+    for (const { path, description } of dropped) throw new TypeError(`${path} is ${description}`);
     return JSON.stringify(json);
   }
 

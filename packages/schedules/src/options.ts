@@ -23,7 +23,7 @@ export interface ScheduleBounds {
 export interface ScheduleOptions extends RemarkOptions, ModelOptions, Partial<ScheduleBounds> {
   /** Whether to log the action `Idle`, if the specification has it, whenever the program waits. Default: true. */
   readonly idle?: boolean | undefined;
-  /** For `Paxos`, `ObservedPaxos` and `ObservedRaft`: the constants of a trace's header, such as `Acceptor` or `Voters`. */
+  /** For `Paxos`, `ObservedPaxos` and `ObservedRaft`: the constants of a trace's header, with all of `Acceptor` or `Voters`. */
   readonly constants?: { readonly [name: string]: unknown } | undefined;
   /** For `Paxos`: the actions that a retransmission may log again, as in a trace's header. */
   readonly repeatable?: readonly string[] | undefined;

@@ -1,4 +1,4 @@
-import type { Check, Checklist, Remark } from '@synod/checklist/internal';
+import type { Checklist, Unchecked } from '@synod/checklist/internal';
 import type { NativeEvent } from '@synod/state-space/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { EventTable, LoggedEvent } from './events.js';
@@ -33,7 +33,25 @@ export interface Validator {
   traceText(events: readonly LoggedEvent[]): string;
 }
 
-export function waive(checklist: Checklist, check: Check, waiver: Remark, reason?: string): void {
-  checklist.add(check);
-  checklist.remark(check, waiver, reason);
+/** Adds the remarks of a run to those of earlier ones. A lack of evidence stays listed only while every run has it. */
+export function mergeUnchecked(
+  earlier: readonly Unchecked[] | undefined,
+  latest: readonly Unchecked[],
+): readonly Unchecked[] {
+  if (earlier === undefined) return latest;
+  const isIn = (list: readonly Unchecked[], check: Unchecked): boolean =>
+    list.some(
+      (other) =>
+        other.name === check.name && (other.waiver === check.waiver || (isLack(other) && isLack(check))),
+    );
+  return [
+    ...earlier.filter((check) => !isLack(check) || isIn(latest, check)),
+    ...latest.filter((check) => !isLack(check) && !isIn(earlier, check)),
+  ];
+}
+
+function isLack({ waiver, name }: Unchecked): boolean {
+  // No other run makes up for a promise whose report the Paxos kit could not compare.
+  if (waiver === undefined) return !name.startsWith('the reports ');
+  return waiver === 'nothing-to-check' || waiver === 'no-steps';
 }

@@ -13,7 +13,7 @@ export { mayBeTrace, skippedByName, type TraceFiles, traceFiles } from './find/t
 export { isCompanionFile, walkFiles } from './find/walk-files.js';
 export { checkRun } from './paxos/check-run.js';
 export { stepChecker } from './paxos/from-steps.js';
-export { paxosAcceptors, signatures } from './paxos/lines.js';
+export { signatures } from './paxos/lines.js';
 export { loadObservedPaxos, observedPaxosLoader } from './paxos/slot-model.js';
 export { paxosView } from './paxos/view.js';
 export type { Shard, SkippedFile } from './result.js';

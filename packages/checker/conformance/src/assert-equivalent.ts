@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { reasonFor } from '@synod/checklist/internal';
 import { assertDecided, printUnchecked } from '@synod/model-testing/drive/internal';
 import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
@@ -32,7 +33,7 @@ export async function assertEquivalent<
   assertDecided(conclusion);
   // A user who has set `variants` needs no reminder of it.
   const news = report.unchecked.filter(
-    ({ waiver }) => waiver !== 'state-variants' || options.variants === undefined,
+    ({ reason }) => reason !== reasonFor('state-variants') || options.variants === undefined,
   );
   printUnchecked(news, name);
   return report;

@@ -12,7 +12,7 @@ export { enabledSteps } from './behaviour/enabled.js';
 export { shrinkCandidates } from './behaviour/shrink.js';
 export { paramsJson, stateJson } from './behaviour/to-trace.js';
 export type { AnyAdapter, AnyState, UntypedAdapter } from './drive/adapter.js';
-export { type BehaviourChoice, uncoveredTransitions } from './drive/checklist.js';
+export type { BehaviourChoice } from './drive/checklist.js';
 export { type DriveResult, Driver, driveAll } from './drive/driver.js';
 export { formatDriveFailure } from './drive/failure.js';
 export { openInTime } from './drive/time-limit.js';

@@ -2,7 +2,7 @@ import type { Checklist } from '@synod/checklist/internal';
 import type { Policy } from '@synod/compiler/internal';
 import { constraintNames, type ExtendedSpace, type StateSpace } from '@synod/state-space/internal';
 
-/** Coverage and model-based tests use the state graph that a cfg file defines, and make none of its checks. */
+/** Coverage and model-based tests use the state graph that a cfg file defines, and check the states that they visit. */
 const graphPolicy: Policy = {
   constants: 'apply',
   specification: 'apply',
@@ -10,15 +10,15 @@ const graphPolicy: Policy = {
   next: 'apply',
   constraints: 'apply',
   actionConstraints: 'apply',
-  invariants: { remark: 'needs-search' },
-  properties: { remark: 'needs-search' },
+  invariants: 'check',
+  properties: 'check',
   postconditions: { remark: 'needs-search' },
   possible: { remark: 'needs-search' },
   checkDeadlock: { remark: 'needs-search' },
   symmetry: 'reject',
   view: 'reject',
-  alias: { remark: 'not-applied' },
-  periodic: { remark: 'not-applied' },
+  alias: 'ignore',
+  periodic: 'ignore',
 };
 
 export const coveragePolicy: Policy = graphPolicy;
@@ -28,8 +28,10 @@ export const drivePolicy: Policy = graphPolicy;
 /** A replay follows one behaviour, so it needs no graph, and works with the cfg file that gave the counterexample. */
 export const replayPolicy: Policy = {
   ...graphPolicy,
-  symmetry: { remark: 'not-applied' },
-  view: { remark: 'not-applied' },
+  invariants: { remark: 'needs-search' },
+  properties: { remark: 'needs-search' },
+  symmetry: 'ignore',
+  view: 'ignore',
 };
 
 /** Names the constraints that bound a state graph, such as `CONSTRAINT Bound`. Empty if none is known. */
@@ -42,6 +44,5 @@ export function waiveExcludedSteps(checklist: Checklist, space: StateSpace): voi
   const constraints = constraintsOf(space);
   if (constraints === '') return;
   const check = { kind: 'transitions', name: `the steps beyond ${constraints}` } as const;
-  checklist.add(check);
-  checklist.remark(check, 'constraint');
+  checklist.remark(check, 'excluded');
 }

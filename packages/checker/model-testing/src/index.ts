@@ -47,4 +47,5 @@ export {
 } from './generate/generate.js';
 export { type CoverageCriterion, type UncoveredGoal } from './generate/goals.js';
 export { type ObservationMode, type TraceTextOptions, traceTexts } from './generate/write-traces.js';
+export { Safety } from './safety.js';
 export { generateTypes } from './types/generate-types.js';

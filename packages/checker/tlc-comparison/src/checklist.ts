@@ -24,8 +24,8 @@ export const checkPolicy: Policy = {
   actionConstraints: 'apply',
   symmetry: 'reject',
   view: 'reject',
-  alias: { remark: 'not-applied' },
-  periodic: { remark: 'not-applied' },
+  alias: 'ignore',
+  periodic: 'ignore',
 };
 
 const names = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
@@ -46,6 +46,7 @@ export function evaluateChecks(
   explore: () => CompiledResult,
 ): EvaluatedResult {
   const assumptions = engineAssumptions(engine, spec);
+  const result = explore();
   const statePredicates = lowered.properties.filter(
     ({ initial, always, steps, temporal }) =>
       always.length + steps.length + temporal.length === 0 &&
@@ -56,9 +57,9 @@ export function evaluateChecks(
     invariants: names(engine.invariants),
     properties: names(engine.properties),
     temporal: [...names(lowered.unchecked), ...(engine.queueProperties ?? [])],
-    statePredicates: names(statePredicates),
+    statePredicates: names(statePredicates).filter((name) => result.falseSomewhere?.includes(name) ?? true),
   };
-  return { ...explore(), evaluated };
+  return { ...result, evaluated };
 }
 
 const wholeBehaviours = 'applies to whole behaviours, but only steps are compared';
@@ -99,16 +100,21 @@ export function exploredChecklist(
   }
   for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
     if (deadlocks?.length === 0) checklist.pass(check, { unit: 'states', count: graph.size });
-    else if (tlc !== undefined) checklist.fail(check);
+    else if (tlc !== undefined || asksForDeadlock(config)) checklist.fail(check);
     // A specification that terminates can be transcribed correctly, and most cfg files leave this check on.
     else
       checklist.remark(
         check,
-        'not-enforced',
-        'the module can deadlock, which does not affect the comparison',
+        'option',
+        'the module can deadlock, which fails a comparison only if the cfg file says CHECK_DEADLOCK TRUE',
       );
   }
   return checklist;
+}
+
+/** Whether the cfg file says `CHECK_DEADLOCK TRUE`, and does not just leave that default on. */
+export function asksForDeadlock(config: OpenedModule['config']): boolean {
+  return config?.checkDeadlock === true && config.places.has('CHECK_DEADLOCK');
 }
 
 function decideInstance(
@@ -146,7 +152,7 @@ function passRefinement(
 ): void {
   const check = { kind: 'refinement', name } as const;
   checklist.add(check);
-  if (listsOnlyStates) checklist.remark(check, 'not-applied', 'the model has no transitions');
+  if (listsOnlyStates) checklist.remark(check, 'option', 'the model has no transitions');
   else if (abstractSteps === 0) checklist.remark(check, 'no-abstract-step');
   else checklist.pass(check, { unit: 'abstract steps', count: abstractSteps });
 }
@@ -163,11 +169,7 @@ function decideTemporal(
   else if (tlc?.verifiedProperties === undefined)
     checklist.remark(check, 'needs-search', `${wholeBehaviours} ("synod explore" checks it)`);
   else if (tlc.verifiedProperties.includes(check.name))
-    checklist.remark(
-      check,
-      'left-to-tlc',
-      'applies to whole behaviours; TLC verified it when it exported the graph',
-    );
+    checklist.pass(check, { unit: 'states', count: tlc.graph.size });
   else checklist.leaveUndecided(check, `${wholeBehaviours}, and TLC did not check it for this export`);
 }
 

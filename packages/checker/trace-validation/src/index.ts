@@ -134,6 +134,8 @@ export {
   type SafetyResult,
   uncheckedInvariants,
 } from './safety/invariants.js';
+export { type MonitoredSpace, withMonitors } from './safety/monitored-space.js';
+export { type Failure as SafetyFailure, SafetyEvaluator } from './safety/safety-evaluator.js';
 export {
   Binder,
   type Check,

@@ -126,6 +126,7 @@ const headlines = {
   'not-allowed': 'Your acceptor acted on a message that Paxos requires it to ignore.',
   observation: "Your acceptor's state or reply is not the one that Paxos specifies.",
   changed: 'Your acceptor changed its state on a message that Paxos requires it to ignore.',
+  violation: 'Your acceptor took a step that violates an invariant.',
   threw: 'Your acceptor returned a value that Paxos cannot have.',
 };
 

@@ -72,7 +72,7 @@ export function inferConstants(
 }
 
 /** A numeric acceptor may appear both as 1 and, in a JSON object key, as "1". The form that was seen first is kept. */
-export function loggedAcceptors(trace: Trace): readonly Json[] {
+function loggedAcceptors(trace: Trace): readonly Json[] {
   return mentioned(trace, 'Acceptor').filter(
     (name, i, all) => all.findIndex((other) => nameText(other) === nameText(name)) === i,
   );

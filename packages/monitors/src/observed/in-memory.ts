@@ -1,6 +1,6 @@
 // Checks a run of ObservedRaft synchronously. Its lines are in total order and none is missing, so nothing is merged.
 
-import { formatError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import {
   concludeTrace,
   type MatchReport,
@@ -31,34 +31,16 @@ function rosterOf(steps: readonly Step[], firstIndex: number): Roster {
   return roster;
 }
 
-/** What a run shows of the servers that form its quorums. */
-export interface Members<Name> {
-  readonly names: readonly Name[];
-  /** Those that cannot be learners. Default: all. */
-  readonly voting?: readonly Name[];
-  /** Whether the run itself says that there are no others. */
-  readonly isComplete?: boolean;
-}
-
-/** @throws InputError for invalid input, or if the initial voters have to be declared */
-export function raftMembers({ header, events }: Trace): Members<string> {
-  const roster = rosterOf(events.map(readStep), declaredConstants(header).firstIndex);
-  const configured = configuredVoters(roster, undefined);
-  if (configured !== undefined) return { names: configured, isComplete: true };
-  const { replicas, candidates, electors } = roster;
-  return {
-    names: [...new Set([...replicas, ...candidates])],
-    voting: [...new Set([...electors, ...candidates])],
-  };
-}
-
-/**
- * @param trace its header must list the voters
- * @throws InputError for invalid input
- */
+/** @throws InputError for invalid input, or if neither the header nor a Configure line lists the voters */
 export function checkRaftRun(trace: Trace, files: readonly string[]): TraceReport {
-  const { voters = [], firstIndex, quorums } = declaredConstants(trace.header);
+  const { voters: declared, firstIndex, quorums } = declaredConstants(trace.header);
   const steps = trace.events.map(readStep);
+  const voters = declared ?? configuredVoters(rosterOf(steps, firstIndex), undefined);
+  if (voters === undefined)
+    throw new InputError(
+      'no-constants',
+      'list all voters as "Voters" in "constants", or log an initial Configure.',
+    );
   const [table, situations] = [new EntryTable(), new Situations()];
   try {
     const constants = { voters, firstIndex, quorums };

@@ -12,8 +12,6 @@ export type AnyStep = Step & {
 export class Roster {
   /** The servers that have lines, and are not only clients. */
   readonly replicas: Set<string> = new Set();
-  /** The servers that cast a vote. */
-  readonly electors: Set<string> = new Set();
   /** The servers that received a vote. */
   readonly candidates: Set<string> = new Set();
   /** The latest configurations from before FirstIndex. There is more than one if the servers disagree. */
@@ -28,10 +26,7 @@ export class Roster {
 
   add({ action, server, candidate, voters, index = 0 }: AnyStep): void {
     if (!clientActions.has(action)) this.replicas.add(server);
-    if (typeof candidate === 'string') {
-      this.electors.add(server);
-      this.candidates.add(candidate);
-    }
+    if (typeof candidate === 'string') this.candidates.add(candidate);
     if (voters === undefined) return;
     if (index >= this.#firstIndex) this.changesMembership = true;
     else if (voters.length > 0 && index >= this.#initialIndex) {

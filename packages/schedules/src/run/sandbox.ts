@@ -48,7 +48,7 @@ export interface SandboxOptions {
 /** A busy wait would never end, because time passes only between turns. */
 const maxClockReads = 100_000;
 export const maxClockOrigins: number = 200;
-export const maxCaughtFailures: number = 20;
+const maxCaughtFailures = 20;
 /** Labels may hold data, so their number can grow with the schedules. */
 const maxAtomicSteps = 1000;
 

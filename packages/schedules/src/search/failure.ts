@@ -1,3 +1,4 @@
+import { allowanceFor, type RemarkOptions } from '@synod/checklist/internal';
 import { conjunctText, noColours } from '@synod/state-space/text/internal';
 import {
   firstMismatch,
@@ -8,8 +9,9 @@ import {
   type TraceReport,
   violationText,
 } from '@synod/trace-validation/internal';
+import { isFailedAssertion } from '../run/assertions.js';
 import type { AwaitObserver } from '../run/awaits.js';
-import { locationText } from '../run/location.js';
+import { locationText, userLocationText } from '../run/location.js';
 import type { Run, StoryEntry } from '../run/run.js';
 import { errorText } from '../run/tasks.js';
 
@@ -62,6 +64,35 @@ export function failureOf(run: Run, report: TraceReport | undefined): Failure | 
       '"await spawn(…)" waits until that task has finished. If it needs a later task, remove the "await".',
     );
   return { run, story, kind: 'hang', title, details };
+}
+
+/** The errors that the language throws for a bug, and that a program rarely means to throw. */
+const crashes = new Set(['TypeError', 'ReferenceError', 'RangeError']);
+
+/** A failed assertion or a crashed task that something caught, unless that is allowed. */
+export function caughtFailureOf(run: Run, options: RemarkOptions): Failure | undefined {
+  const { story, sandbox } = run;
+  const caught = (
+    doubt: 'caught-assertion' | 'caught-failure',
+    kind: string,
+    cause: unknown,
+    purpose: string,
+  ): Failure | undefined => {
+    if (allowanceFor({ kind: 'search', name: '' }, doubt, options) !== undefined) return undefined;
+    const title = `${kind}${userLocationText(cause)}, and the error was caught`;
+    const details = [errorText(cause), `If it is caught on purpose, ${purpose}, pass allow: ['${doubt}'].`];
+    return { run, story, kind, title, details, cause };
+  };
+  const assertion = sandbox.createdErrors.values().find(isFailedAssertion);
+  const [crash, task] =
+    sandbox.tasks.throwers.entries().find(([cause]) => Error.isError(cause) && crashes.has(cause.name)) ?? [];
+  return (
+    (assertion &&
+      caught('caught-assertion', 'an assertion failed', assertion, 'as by a retry or waitFor helper')) ??
+    (task === undefined
+      ? undefined
+      : caught('caught-failure', `${task} failed`, crash, 'and cannot be caught inside the task'))
+  );
 }
 
 function violationOf(run: Run, { invariants }: TraceReport): Failure | undefined {

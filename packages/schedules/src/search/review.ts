@@ -2,10 +2,8 @@ import { isFailedAssertion } from '../run/assertions.js';
 import { AwaitObserver, maxCost } from '../run/awaits.js';
 import { originOf, userLocationText } from '../run/location.js';
 import { Run, type Setup } from '../run/run.js';
-import { type Doubts, maxCaughtFailures, maxClockOrigins, withoutUuids } from '../run/sandbox.js';
-import { errorText } from '../run/tasks.js';
+import { type Doubts, maxClockOrigins, withoutUuids } from '../run/sandbox.js';
 import { rerunPlan } from './plans.js';
-import { tokenOf } from './token.js';
 
 const maxSamples = 32;
 /** Over a month, and no multiple of any usual period. */
@@ -14,8 +12,8 @@ const driftMs = 2_777_777_777;
 /** Finds what a passing search has not shown, mostly by running a few of its schedules again. */
 export class Review {
   readonly observer: AwaitObserver = new AwaitObserver();
-  /** The failed assertions of passing runs, by their place. */
-  readonly caughtAssertions: Map<string, { readonly text: string; readonly token: string }> = new Map();
+  /** The place of the first failed assertion that something caught. */
+  caughtAssertion: string | undefined;
   /** Whether the program does the same, however much time passes. */
   ignoresClock = false;
   readonly #setup: Setup;
@@ -29,13 +27,8 @@ export class Review {
 
   add(run: Run): void {
     if (this.#samples.length < maxSamples && this.#isNovel(run)) this.#samples.push(run);
-    for (const error of run.sandbox.createdErrors) {
-      if (!isFailedAssertion(error) || this.caughtAssertions.size === maxCaughtFailures) continue;
-      this.caughtAssertions.getOrInsertComputed(userLocationText(error), () => ({
-        text: errorText(error).split('\n', 1)[0] as string,
-        token: tokenOf(run),
-      }));
-    }
+    const error = run.sandbox.createdErrors.values().find(isFailedAssertion);
+    if (error !== undefined) this.caughtAssertion ??= userLocationText(error);
   }
 
   async finish(): Promise<void> {

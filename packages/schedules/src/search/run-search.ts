@@ -1,3 +1,4 @@
+import type { RemarkOptions } from '@synod/checklist/internal';
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import { boundsOf, type ScheduleOptions } from '../options.js';
 import { locationText } from '../run/location.js';
@@ -30,7 +31,7 @@ export async function runSearch(
   test: Pick<Setup, 'scenario' | 'isInTest'>,
   validator: Validator,
   options: ScheduleOptions,
-  settings: ModelSettings,
+  settings: ModelSettings & RemarkOptions,
 ): Promise<SearchResult> {
   const { replay, budgetMs, seed = budgetMs === undefined ? undefined : 1, maxLatenessMs = 0 } = options;
   const plan = replay === undefined ? undefined : replayPlan(replay);

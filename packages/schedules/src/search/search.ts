@@ -1,12 +1,14 @@
+import type { RemarkOptions } from '@synod/checklist/internal';
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import { thousands } from '@synod/tla/internal';
+import type { TraceReport } from '@synod/trace-validation/internal';
 import type { Plan } from '../run/plan.js';
 import { finishInitialization } from '../run/real-work.js';
 import { Run, type Setup } from '../run/run.js';
 import { maxTicks } from '../run/scheduler.js';
 import { StallScheduler } from '../run/stalls/scheduler.js';
 import type { Validator } from '../validator.js';
-import { type Failure, failureOf, withJoins } from './failure.js';
+import { caughtFailureOf, type Failure, failureOf, withJoins } from './failure.js';
 import { executeInTime, rerunPlan } from './plans.js';
 import { Review } from './review.js';
 import { shrink } from './shrink.js';
@@ -35,7 +37,7 @@ export class Search {
   failure: Failure | undefined;
   /** Why the search is incomplete, with the schedule that shows it. */
   undecided: { readonly reason: string; readonly run?: Run } | undefined;
-  /** Why the search of stalls is incomplete. They lie beyond the bounds, so that is only a waiver. */
+  /** Why the search of stalls is incomplete. They lie beyond the bounds, so that only limits the scope. */
   unfinishedStalls: string | undefined;
   /** The run during which an escape was noticed. */
   escapedRun: Run | undefined;
@@ -45,14 +47,14 @@ export class Search {
   readonly review: Review;
   readonly setup: Setup;
   readonly validator: Validator;
-  readonly #settings: ModelSettings;
+  readonly #settings: ModelSettings & RemarkOptions;
   first: Run | undefined;
   /** Whether every undecided schedule ran out of turns only because a polling loop kept other work waiting. */
   isStarved: boolean | undefined;
   #undecidedCount = 0;
   #isOutOfResources = false;
 
-  constructor(setup: Setup, validator: Validator, settings: ModelSettings) {
+  constructor(setup: Setup, validator: Validator, settings: ModelSettings & RemarkOptions) {
     this.setup = setup;
     this.review = new Review(setup);
     this.validator = validator;
@@ -79,7 +81,10 @@ export class Search {
       this.escapedRun = run;
       const work = await finishInitialization(sandbox);
       // An error may come from a race for the initialization, which no later run could show.
-      const isClean = sandbox.tasks.errors.length === 0 && this.validator.check(run.events) === undefined;
+      const isClean =
+        sandbox.tasks.errors.length === 0 &&
+        this.validator.check(run.events) === undefined &&
+        caughtFailureOf(run, this.#settings) === undefined;
       if (isClean && this.failure === undefined) this.initialization = work;
     }
     if (run.isCutShort) await run.release();
@@ -132,7 +137,11 @@ export class Search {
   }
 
   #failureOf(run: Run): Failure | undefined {
-    return failureOf(run, this.validator.check(run.events));
+    return this.#judge(run, this.validator.check(run.events));
+  }
+
+  #judge(run: Run, report: TraceReport | undefined): Failure | undefined {
+    return failureOf(run, report) ?? caughtFailureOf(run, this.#settings);
   }
 
   #examine(run: Run): void {
@@ -145,7 +154,7 @@ export class Search {
     this.endsEarly &&= sandbox.tasks.hasEndedEarly;
     this.hasLogged ||= events.some((event) => event.parsed.action !== this.setup.idle?.parsed.action);
     const report = this.validator.check(events);
-    this.failure = failureOf(run, report);
+    this.failure = this.#judge(run, report);
     if (this.failure !== undefined || (report === undefined && !scheduler.isTruncated)) return;
     const reason =
       report === undefined

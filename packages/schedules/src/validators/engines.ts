@@ -1,26 +1,16 @@
 // The engines of `synod validate` for the consensus protocols. Importing them takes long, so this file is loaded on demand.
 
-import { loggedAcceptors, openProject, typeScriptTarget } from '@synod/models/internal';
-import { checkRaftRun, type Members, raftActions, raftMembers } from '@synod/monitors/internal';
+import { remarkOn } from '@synod/checklist/internal';
+import { openProject, typeScriptTarget } from '@synod/models/internal';
+import { checkRaftRun, raftActions } from '@synod/monitors/internal';
 import type { StateSpace } from '@synod/state-space/internal';
-import { InputError, type Json } from '@synod/tla';
-import {
-  reportTrace,
-  SharedSearch,
-  type Trace,
-  type TraceEvent,
-  type TraceReport,
-} from '@synod/trace-validation/internal';
-import { checkRun, loadObservedPaxos, paxosAcceptors, signatures } from '@synod/validate/internal';
+import { reportTrace, SharedSearch, type Trace, type TraceReport } from '@synod/trace-validation/internal';
+import { checkRun, loadObservedPaxos, signatures } from '@synod/validate/internal';
 
 /** Its functions throw an InputError for invalid input. */
 export interface Engine {
-  /** The constant that lists the members of the quorums. */
-  readonly constant: 'Acceptor' | 'Voters';
   readonly actions: readonly string[];
   readonly rawParameters: boolean;
-  readonly membersOf: (trace: Trace) => Members<Json>;
-  /** The header must list the members. */
   readonly check: (trace: Trace) => TraceReport;
 }
 
@@ -30,10 +20,8 @@ export async function openEngine(name: string): Promise<Engine> {
   if (name === 'Paxos') return openPaxos();
   if (name === 'ObservedPaxos') return openObservedPaxos();
   return {
-    constant: 'Voters',
     actions: raftActions,
     rawParameters: false,
-    membersOf: raftMembers,
     check: (trace) => checkRaftRun(trace, files),
   };
 }
@@ -45,17 +33,14 @@ async function openObservedPaxos(): Promise<Engine> {
   observedPaxos ??= openProject(undefined).then(loadObservedPaxos);
   const loadModel = await observedPaxos;
   return {
-    constant: 'Acceptor',
     actions: Object.keys(signatures),
     rawParameters: true,
-    membersOf: ({ events }) => ({ names: paxosAcceptors(events) }),
     check: (trace) => checkRun({ trace, logs: [files] }, { loadModel, search: {} }),
   };
 }
 
 /** The model that was instantiated for the ballots and values of a conforming run. Most later runs fit one of a few. */
 interface Instance {
-  readonly acceptors: string;
   readonly search: SharedSearch;
   readonly report: TraceReport;
 }
@@ -64,32 +49,21 @@ const [maxInstances, maxSearchSize] = [8, 20_000];
 
 const theoremReason = 'true of every behaviour of Paxos, so not evaluated';
 
-const uncheckedDecisions = {
-  kind: 'decisions',
-  name: 'decisions',
-  status: 'waived',
-  waiver: 'no-decisions',
-  reason: 'Paxos.tla has no action for them. Assert that they agree, or use ObservedPaxos',
-} as const;
+const uncheckedDecisions = remarkOn(
+  { kind: 'decisions', name: 'decisions' },
+  'no-decisions',
+  'Paxos.tla has no action for them. Assert that they agree, or use ObservedPaxos',
+);
 
 async function openPaxos(): Promise<Engine> {
   const target = await typeScriptTarget(await openProject(undefined), 'Paxos', undefined, undefined);
   let instances: readonly Instance[] = [];
   return {
-    constant: 'Acceptor',
     actions: ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'],
     rawParameters: false,
-    membersOf(trace) {
-      if (!trace.events.some(lacksAcceptor)) return { names: loggedAcceptors(trace) };
-      throw new InputError(
-        'no-constants',
-        'a step does not name its acceptor "a", so list Acceptor in "constants".',
-      );
-    },
     check(trace) {
-      const acceptors = JSON.stringify(trace.header.constants.get('Acceptor'));
       instances = instances.filter(({ search }) => search.size < maxSearchSize);
-      const known = instances.find((other) => other.acceptors === acceptors && accepts(other.search, trace));
+      const known = instances.find((other) => accepts(other.search, trace));
       if (known !== undefined) {
         instances = [known, ...instances.filter((other) => other !== known)];
         return known.report;
@@ -105,15 +79,10 @@ async function openPaxos(): Promise<Engine> {
       );
       const report = { ...found, unchecked: [...unchecked, uncheckedDecisions] };
       const search = new SharedSearch(trace.header, space as StateSpace, { invariants: false });
-      instances = [{ acceptors, search, report }, ...instances].slice(0, maxInstances);
+      instances = [{ search, report }, ...instances].slice(0, maxInstances);
       return report;
     },
   };
-}
-
-function lacksAcceptor({ action, parameters }: TraceEvent): boolean {
-  const acceptor = parameters?.by === 'name' ? parameters.values.get('a') : parameters?.values[0];
-  return acceptor === undefined && /^(?:Phase[12]b|Next)$/.test(action ?? '');
 }
 
 function accepts(search: SharedSearch, { events }: Trace): boolean {

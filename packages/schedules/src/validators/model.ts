@@ -1,4 +1,4 @@
-import type { Checklist } from '@synod/checklist/internal';
+import type { Checklist, Unchecked } from '@synod/checklist/internal';
 import {
   type ExtendedSpace,
   isolatesRuns,
@@ -11,13 +11,13 @@ import {
 } from '@synod/state-space/internal';
 import {
   loggedEvents,
-  reportTrace,
+  reportInMemory,
   SharedSearch,
   type TraceReport,
   validatePolicy,
 } from '@synod/trace-validation/internal';
 import { EventTable, type LoggedEvent, traceOf } from '../events.js';
-import { type Coverage, type Validator, waive } from '../validator.js';
+import { type Coverage, mergeUnchecked, type Validator } from '../validator.js';
 
 /** The position after some events that conform, with the events that are known to conform next. */
 interface Position {
@@ -39,8 +39,8 @@ export class ModelValidator implements Validator {
   readonly #states = new Set<number>();
   /** The actions that some run has logged. */
   readonly #actions = new Set<string | undefined>();
-  /** The full report on a conforming run, which says what validation leaves unchecked. */
-  #sample: TraceReport | undefined;
+  /** What the full reports on conforming runs leave unchecked. */
+  #unchecked: readonly Unchecked[] | undefined;
   readonly #model: Model;
   readonly #positions = new Map<string, Position>();
   #start: Position;
@@ -60,12 +60,13 @@ export class ModelValidator implements Validator {
   check(events: readonly LoggedEvent[]): TraceReport | undefined {
     if (events.length === 0) return undefined;
     // The shared search also shares its TLCSet registers.
-    if (this.#isClean(events) && this.#sample !== undefined && !isolatesRuns(this.#model)) return undefined;
+    if (this.#isClean(events) && this.#unchecked !== undefined && !isolatesRuns(this.#model))
+      return undefined;
     const trace = traceOf(this.table.header, events);
-    const report = reportTrace(trace, this.#model, ['the schedule']);
+    const report = reportInMemory(trace, { model: this.#model, files: ['the schedule'], options: {} });
     if (report.verdict !== 'conforms') return report;
     for (const { parsed } of events) this.#actions.add(parsed.action);
-    this.#sample ??= report;
+    this.#unchecked = mergeUnchecked(this.#unchecked, report.unchecked ?? []);
     return undefined;
   }
 
@@ -78,21 +79,15 @@ export class ModelValidator implements Validator {
   }
 
   conclude(checklist: Checklist): void {
-    for (const { waiver, reason, ...check } of this.#sample?.unchecked ?? [])
-      if (waiver !== undefined && waiver !== 'dropped-parameter') waive(checklist, check, waiver, reason);
-    // They held in every run, but only the sample's states were counted.
+    // Most runs get no full report, so these two are judged by the actions of all.
+    const isOwn = ({ waiver }: Unchecked): boolean => waiver === 'dropped-parameter' || waiver === 'no-steps';
+    checklist.addUnchecked((this.#unchecked ?? []).filter((check) => !isOwn(check)));
     for (const check of checklist.pending('invariant', 'property'))
-      checklist.pass(check, { unit: 'states', count: this.#sample?.matched ?? 0 });
-    for (const name of this.coverage().missedActions)
-      waive(
-        checklist,
-        { kind: 'action', name },
-        name === 'Idle' && !this.#logsIdle ? 'option' : 'not-logged',
-      );
-    if (this.#logsIdle && this.idle === undefined && definesIdle(this.#space)) {
-      const reason = 'it is defined, but is not an action of Next';
-      waive(checklist, { kind: 'action', name: 'Idle' }, 'not-logged', reason);
-    }
+      checklist.pass(check, { unit: 'states', count: Math.max(1, this.stateCount) });
+    const idle = { kind: 'action', name: 'Idle' } as const;
+    if (!this.#logsIdle && this.coverage().missedActions.includes('Idle')) checklist.remark(idle, 'option');
+    if (this.#logsIdle && this.idle === undefined && definesIdle(this.#space))
+      checklist.remark(idle, 'unused-action');
     waiveDroppedGuards(checklist, this.#space, 'any', this.#actions);
   }
 

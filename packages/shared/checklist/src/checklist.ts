@@ -1,5 +1,6 @@
-import { type Allowance, applyRemarkOptions, type RemarkOptions } from './allowances.js';
+import { type Allowance, allowancesOf, applyRemarkOptions, type RemarkOptions } from './allowances.js';
 import type { Check, Unchecked } from './check.js';
+import type { FrontEnd } from './doubts.js';
 import type { Evidence } from './evidence.js';
 import { type Remark, remarkOn } from './remarks.js';
 
@@ -178,4 +179,18 @@ export function settle(
   for (const allowance of new Set(judged).difference(needed))
     checklist.remark({ kind: 'cfg', name: `allow ${allowance}` }, 'unused-allowance');
   return checklist.conclude(options);
+}
+
+/**
+ * Concludes and settles a call that has only one list.
+ *
+ * @param frontEnd selects the cfg file's allowances to warn about
+ */
+export function concludeRun(
+  checklist: Checklist,
+  frontEnd: FrontEnd | undefined,
+  { allow = [], deny }: RemarkOptions,
+): Conclusion {
+  const judged = [...allow, ...(frontEnd === undefined ? [] : allowancesOf(frontEnd, checklist.allowed))];
+  return settle(checklist.conclude({ allow, deny }), { allow, deny }, judged);
 }

@@ -71,7 +71,10 @@ export const doubts = {
   'null-state': 'that is taken as the next state; to reject a result, return undefined',
   /** An assertion failed, but the code under test or the scenario caught it. That is a violation, unless it is allowed. */
   'caught-assertion': 'it was caught',
-  /** A task threw an error other than a failed assertion, and the scenario caught it. If it is expected, catch it inside the task. */
+  /**
+   * A task threw an error other than a failed assertion, and the scenario caught it. If it is expected, catch it inside the
+   * task. A `TypeError`, `ReferenceError` or `RangeError` is a violation, unless this is allowed.
+   */
   'caught-failure': 'it was caught or dropped. If it is expected, catch it inside the task',
   /** A scenario without a specification ends before its tasks do, so an assertion at its end runs too early. */
   'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
@@ -87,7 +90,7 @@ export const isDoubt = (name: string | undefined): name is DoubtName => Object.h
 export type FrontEnd =
   'model' | 'trace' | 'drive' | 'equivalence' | 'proof' | 'history' | 'schedules' | 'files' | 'conform';
 
-/** The doubts that each kind of run can raise. `drive` includes `coverage`, and `equivalence` a user's transcription. */
+/** The doubts that each kind of run can raise. `trace` includes `coverage`, and `equivalence` a user's transcription. */
 export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
   model: [
     'no-states',
@@ -128,14 +131,16 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'initial-states-only',
     'unused-override',
     'no-translator',
+    'skipped-lines',
     'nothing-to-check',
+    'unordered-reads',
     'dropped-parameter',
     'caught-assertion',
     'caught-failure',
     'unawaited-tasks',
     'no-concurrency',
   ],
-  drive: ['unused-override', 'no-translator', 'dropped-parameter'],
+  drive: ['initial-states-only', 'unused-override', 'no-translator', 'dropped-parameter'],
   files: ['left-out'],
   history: ['no-responses', 'unobserved-writes', 'uncompared-results', 'null-state'],
 };

@@ -23,12 +23,13 @@ export const scopes = {
   'other-shards': 'left to the other shards',
 
   // Programs.
+  excluded: 'a constraint excludes them from the model',
   nondeterminism: 'the implementation chose other transitions with the same labels',
   'state-variants':
     'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. Set "variants" to Infinity to explore them all, or to 1 if no step can depend on that',
   'no-transition': 'no transition of the model has this action',
   'unnamed-steps': 'they belong to none of the named events, so the model omits them',
-  'hidden-by-option': 'the program does not have this variable',
+  'hidden-by-option': 'the program does not report it',
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
   unbounded: 'the model has no complete state graph',
   'no-transcription': 'the module has no TypeScript transcription',

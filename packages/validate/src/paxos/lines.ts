@@ -138,17 +138,6 @@ function acceptorNames(json: Json, event: TraceEvent): readonly string[] {
   return names.toSorted();
 }
 
-/** The nodes that promise or vote. @throws InputError for an invalid event */
-export function paxosAcceptors(events: readonly TraceEvent[]): readonly string[] {
-  const names = events.flatMap((event) => {
-    const action = actionOf(event);
-    if (action === 'Configure')
-      fail(event, 'the acceptors change, so list the initial ones as Acceptor in "constants"');
-    return isAcceptorLine({ action }) ? nameText(parametersOf(event, action)['node'] ?? null) : [];
-  });
-  return [...new Set(names)];
-}
-
 function actionOf({ action, state, derived, place }: TraceEvent): Action {
   if (action === undefined || state.size > 0 || derived.size > 0) {
     const message = 'an event of ObservedPaxos has "action" and "params", and no "state" or "derived".';

@@ -4,14 +4,11 @@ import {
   type AnyState,
   assertDecided,
   Driver,
-  drivePolicy,
   formatDriveFailure,
   openInTime,
   printUnchecked,
   type SpaceBehaviour,
   type UntypedAdapter,
-  uncoveredTransitions,
-  waiveExcludedSteps,
 } from '@synod/model-testing/drive/internal';
 import type { DriveFailure, DriveOptions } from '@synod/model-testing/internal';
 import {
@@ -19,7 +16,6 @@ import {
   type AssertionFailure,
   divergenceError,
   type Model,
-  modelChecklist,
   type NativeEvent,
   once,
   type Vocabulary,
@@ -73,18 +69,20 @@ export async function assertDriven<V extends Vocabulary>(
   const { expired } = settings;
   const opened = await openInTime(model, settings, ({ space }) => space.initial);
   const driver = new Driver(opened, adapter, { ...driveOptions(options), expired });
-  let running = 0;
+  const running = new Set<Promise<unknown>>();
   const property = driverProperty(opened, options, async (behaviour) => {
     // A run that fast-check's `timeout` gave up goes on using the adapter, so a correct program may seem to diverge.
-    const isDisturbed = running++ > 0;
+    const isDisturbed = running.size > 0;
+    const run = driver.run(behaviour, new Set());
+    running.add(run);
     try {
-      const failure = await driver.run(behaviour, new Set());
+      const failure = await run;
       if (!isDisturbed) throwIfDiverged(failure, driver.events);
     } catch (error) {
       // A timeout during shrinking must not replace the failure.
       if (!isDisturbed && !(driver.failure !== undefined && isInconclusive(error))) throw error;
     } finally {
-      running -= 1;
+      running.delete(run);
     }
   });
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;
@@ -94,6 +92,7 @@ export async function assertDriven<V extends Vocabulary>(
     onAllRunsComplete: (details) => throwIfFailed(details, opened, driver),
   });
   await fc.assert(property, { ...parameters, plugins: [...plugins, reporter] });
+  await finishRuns(running, driver);
   const { conclusion, report } = driver.conclude({
     limit: ['simulation'],
     isReplay: examples.length > 0 || path !== '',
@@ -101,6 +100,23 @@ export async function assertDriven<V extends Vocabulary>(
   throwIfDiverged(report.failure, driver.events);
   assertDecided(conclusion);
   printUnchecked(conclusion.unchecked, opened.name);
+}
+
+/** As long as `synod drive` waits for a response. */
+const maxSilenceMs = 10_000;
+
+/** A plugin such as `interruptAfterTimeLimit` passes without waiting for the current run, which may yet fail or hang. */
+async function finishRuns(running: ReadonlySet<Promise<unknown>>, driver: Driver): Promise<void> {
+  while (running.size > 0) {
+    const { answers } = driver;
+    const silence = Promise.withResolvers<void>();
+    const timer = setTimeout(silence.resolve, maxSilenceMs);
+    await Promise.race([Promise.all(running), silence.promise]).finally(() => clearTimeout(timer));
+    if (running.size > 0 && driver.answers === answers) {
+      const message = `the result is inconclusive: fast-check was interrupted, and the implementation has not answered for ${maxSilenceMs / 1000} s`;
+      throw new InputError('inconclusive', message);
+    }
+  }
 }
 
 async function throwIfFailed<V extends Vocabulary>(
@@ -165,22 +181,15 @@ export interface DrivenOptions extends RemarkOptions, BehaviourConstraints {
   /** Whether to check, in each state reached, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
   /**
-   * Whether to fail if `observe` omits a variable or a part of one, or if `step` throws for a step that no state enables.
-   * By default, these are listed as not checked.
+   * What the program lacks: variables, such as history variables, or parts of them, such as `node[*].sent`. `observe`
+   * must report everything else.
    */
-  readonly strict?: boolean;
-  /** The variables that the program lacks, such as history variables. `strict` does not require them. They are listed as not checked. */
   readonly hiddenVariables?: readonly string[] | undefined;
 }
 
 /** Shrinking is left to fast-check. */
-function driveOptions({
-  refusals = true,
-  strict = false,
-  hiddenVariables,
-  deny,
-}: DrivenOptions): DriveOptions {
-  return { refusals, strict, hiddenVariables, deny, shrink: false };
+function driveOptions({ refusals = true, hiddenVariables, allow, deny }: DrivenOptions): DriveOptions {
+  return { refusals, hiddenVariables, allow, deny, shrink: false };
 }
 
 /**
@@ -188,7 +197,7 @@ function driveOptions({
  * steps, rejects the disabled ones, and after each step reports a state that the specification allows.
  * Use it with `fc.assert`; `assertDriven` does the same with a more detailed failure message.
  *
- * @throws InputError if the length constraints are invalid
+ * @throws InputError if the length constraints are invalid, or the options or fast-check's settings allow no step
  */
 export function driven<
   V extends Vocabulary = AnyVocabulary,
@@ -205,25 +214,18 @@ export function driven<V extends Vocabulary>(
   options: DrivenOptions = {},
 ): fc.Property<[ModelBehaviour<V>]> {
   checkPropertyOptions(options, 'driven');
-  const driver = once(() => {
-    const checklist = modelChecklist(model, drivePolicy);
-    waiveExcludedSteps(checklist, model.space);
-    checklist.add(uncoveredTransitions);
-    checklist.remark(uncoveredTransitions, 'simulation');
-    const conclusion = checklist.conclude(options);
+  const { numRuns, maxLength } = { ...fc.readConfigureGlobal(), ...options };
+  if (numRuns === 0 || maxLength === 0)
+    throw new InputError('inconclusive', 'the result is inconclusive: no step would be executed');
+  const driver = once(() => new Driver(model, adapter, driveOptions(options)));
+  return driverProperty(model, options, async (behaviour) => {
+    throwIfDiverged(await driver().run(behaviour, new Set()), driver().events);
+    // A property does not learn when its last run has ended, so each run must be decided. It may have no step.
+    const { conclusion } = driver().conclude({ limit: ['simulation'], isReplay: true, isPartial: true });
+    // While fast-check shrinks a failure, it needs the other runs to pass.
+    if (conclusion.verdict === 'violated') return;
     assertDecided(conclusion);
     printUnchecked(conclusion.unchecked, model.name);
-    return new Driver(model, adapter, driveOptions(options));
-  });
-  return driverProperty(model, options, async (behaviour) => {
-    const failure = await driver().run(behaviour, new Set());
-    // A property does not learn when its last run has ended, so each run must be decided.
-    const omitted = driver().omitted();
-    const isUndecided = driver().isUndecided || omitted.some(({ status }) => status === 'undecided');
-    if (failure === undefined && isUndecided)
-      assertDecided(driver().conclude({ limit: ['simulation'] }).conclusion);
-    for (const check of omitted) printUnchecked([check], model.name);
-    throwIfDiverged(failure, driver().events);
   });
 }
 

@@ -35,7 +35,6 @@ const kinds = {
   minLength: length,
   maxLength: length,
   size: oneOf(sizes),
-  strict: 'boolean',
   hiddenVariables: 'strings',
   ...remarkOptionKinds,
   refusals: 'boolean',

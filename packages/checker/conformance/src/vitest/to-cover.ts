@@ -1,4 +1,4 @@
-import { type RemarkOptions, remarkOptionKinds, uncheckedLines } from '@synod/checklist/internal';
+import { type RemarkOptions, raisedBy, remarkOptionKinds, uncheckedLines } from '@synod/checklist/internal';
 import {
   assertDecided,
   type CoverageCount,
@@ -29,7 +29,7 @@ import { assertModel, type TraceInput, validateInput, withLocation } from './tra
  * took it.
  *
  * @param thresholds the minimum coverage, in percent
- * @throws InputError if there are no traces or no thresholds, a trace is unreadable or diverges, or the result is inconclusive
+ * @throws InputError if there are no traces or no thresholds, a trace is unreadable, diverges or violates an invariant, or the result is inconclusive
  */
 export function toCover(
   received: readonly TraceInput[],
@@ -51,7 +51,8 @@ export function toCover(
 function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
   const suite = coverageSuiteFor(model);
   for (const [index, input] of traces.entries()) {
-    const checked = validateInput(input, model, `traces[${index}]`);
+    // The suite lists the doubts again, and they are judged for all traces together.
+    const checked = validateInput(input, model, `traces[${index}]`, { allow: raisedBy.trace });
     const { report, validation } = checked;
     const divergence = divergenceText(report);
     // A diverging trace is an error even with `.not`, which asserts only that coverage is below the thresholds.

@@ -1,6 +1,7 @@
 import {
   type Checklist,
   type Conclusion,
+  concludeRun,
   type RemarkOptions,
   type Unchecked,
 } from '@synod/checklist/internal';
@@ -23,11 +24,6 @@ export function coverageChecklist(space: StateSpace): Checklist {
   return checklist;
 }
 
-/** Adds checks that another run, or another part of this one, did not make. */
-export function addUnchecked(checklist: Checklist, unchecked: readonly Unchecked[]): void {
-  checklist.addUnchecked(unchecked);
-}
-
 export function addTraceCheck(
   checklist: Checklist,
   { files, events, verdict, reason, exact }: CoveredTrace,
@@ -39,7 +35,6 @@ export function addTraceCheck(
   else checklist.leaveUndecided(check, reason ?? 'inconclusive');
   if (exact) return;
   const transitions = { kind: 'transitions', name: `the transitions of ${check.name}` } as const;
-  checklist.add(transitions);
   checklist.remark(transitions, 'lower-bound');
 }
 
@@ -52,12 +47,19 @@ export function addTraceCheck(
 export function concludeCoverage(
   space: StateSpace,
   report: CoverageReport,
-  { deny, ...thresholds }: Thresholds & RemarkOptions,
+  { allow, deny, ...thresholds }: Thresholds & RemarkOptions,
 ): { readonly conclusion: Conclusion; readonly missed: readonly string[] } {
   const checklist = coverageChecklist(space);
-  addUnchecked(checklist, report.unchecked ?? []);
+  checklist.addUnchecked(report.unchecked ?? []);
   for (const trace of report.traces) addTraceCheck(checklist, trace);
-  if (report.traces.length === 0) addUnchecked(checklist, [noTraces]);
+  if (report.traces.length === 0) checklist.addUnchecked([noTraces]);
+  const isConforming = report.traces.every(({ verdict }) => verdict === 'conforms');
+  for (const check of checklist.pending('invariant', 'property')) {
+    if (isConforming) checklist.pass(check, { unit: 'states', count: report.traces.length });
+    else checklist.leaveUndecided(check, 'not every trace conforms');
+  }
+  if (isConforming && report.traces.length > 0 && report.actions.taken + report.actions.perhaps === 0)
+    checklist.remark({ kind: 'trace', name: 'the traces' }, 'no-steps');
   const isMeasured = report.traces.some(({ verdict, events }) => verdict !== 'could not tell' && events > 0);
   const missed = (['actions', 'steps', 'states'] as const).flatMap((name) => {
     if (thresholds[name] === undefined) return [];
@@ -70,7 +72,7 @@ export function concludeCoverage(
     else checklist.pass(check, { unit: 'runs', count: report.traces.length });
     return doubt === undefined ? messages : [];
   });
-  return { conclusion: checklist.conclude({ deny }), missed };
+  return { conclusion: concludeRun(checklist, 'trace', { allow, deny }), missed };
 }
 
 /** Why a threshold cannot be decided for a model without a complete state graph. */

@@ -1,4 +1,4 @@
-import type { Unchecked } from '@synod/checklist/internal';
+import { isDoubt, isWarning, remarkOn, type Unchecked } from '@synod/checklist/internal';
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import { describeValue, firstViolation, formatFieldPath } from '@synod/trace-validation/internal';
@@ -116,6 +116,29 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
   return tally;
 }
 
+/** Stands in for the list that the report of an earlier version lacks. */
+const unlisted = remarkOn({ kind: 'cfg', name: 'the invariants and properties' }, 'needs-search');
+
+/** What an earlier version's names are today, where that is not the same name or scope. */
+const renamed = new Map([
+  ['not-strict', 'skipped-lines'],
+  ['dropped-value', 'skipped-lines'],
+  ['constraint', 'excluded'],
+]);
+
+/**
+ * The checks that a stored report left open. Thresholds and allowances belong to the run that set them, so each doubt
+ * must be allowed again, and so must one that an earlier version waived.
+ */
+export function carriedOver(stored: readonly Unchecked[] = [unlisted]): readonly Unchecked[] {
+  return stored.flatMap(({ waiver, ...check }) => {
+    const name: string | undefined = renamed.get(waiver ?? '') ?? waiver;
+    if (check.kind === 'threshold' || name === 'unused-allowance' || name === 'no-steps') return [];
+    const isRemark = isDoubt(name) || (isWarning(name) && check.status === 'waived');
+    return isRemark ? remarkOn(check, name, check.reason) : check;
+  });
+}
+
 function corruptReport(field: string, problem: string, location: Place): InputError {
   return new InputError('coverage-report', `${field} ${problem}. Measure coverage again.`, location);
 }
@@ -166,7 +189,7 @@ function createReportSchema(): z.ZodType<StoredReport> {
     'must be an object',
   );
 
-  // A later version may add kinds and waivers. They are kept as they are, because only the status affects the verdict.
+  // Other versions have other kinds and names. See `carriedOver`.
   const uncheckedSchema = z.object(
     {
       kind: textSchema,

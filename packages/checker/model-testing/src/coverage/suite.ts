@@ -1,22 +1,28 @@
-import { Checklist, reasonFor, type Unchecked } from '@synod/checklist/internal';
+import { Checklist } from '@synod/checklist/internal';
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
 import {
   type ExtendedSpace,
   type Model,
   type StateSpace,
   type Vocabulary,
-  waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { droppedChecks, loggedActions, type Validation } from '@synod/trace-validation/internal';
+import {
+  reportInMemory,
+  type SearchOptions,
+  type Trace,
+  type Validation,
+  validateAgainstSpace,
+} from '@synod/trace-validation/internal';
+import { headline } from '@synod/trace-validation/text/internal';
 import { encodeBits, hasBit } from './bit-set.js';
-import { addTraceCheck, addUnchecked, coverageChecklist } from './conclusion.js';
+import { addTraceCheck, coverageChecklist } from './conclusion.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
 import { actionCoverage, actionsOnlyGraph } from './on-demand.js';
 import { type CoverageLimits, coverageLimitKinds, type TraceCoverage, traceCoverage } from './per-trace.js';
-import { readReport } from './read-report.js';
+import { carriedOver, readReport } from './read-report.js';
 import type {
   ActionCoverage,
   CoverageCount,
@@ -48,7 +54,7 @@ export type TraceOutcome =
 /** Accumulates the coverage of traces. */
 export interface CoverageSuite {
   /**
-   * Adds one trace, read from one or more files. A trace that does not conform is listed but contributes no coverage.
+   * Adds one trace, read from one or more files. A trace that does not conform, or violates an invariant or a safety property, is listed but contributes no coverage.
    *
    * @param outcome the result of validation against a state space with the same state IDs as the graph
    */
@@ -63,23 +69,6 @@ export interface CoverageSuite {
   merge(report: unknown, place?: Place): void;
   report(): CoverageReport;
 }
-
-/** Stands in for the list that the report of an earlier version lacks. */
-const unlisted: Unchecked = {
-  kind: 'cfg',
-  name: 'the invariants and properties',
-  status: 'waived',
-  waiver: 'needs-search',
-  reason: reasonFor('needs-search'),
-};
-
-const skipped: Unchecked = {
-  kind: 'trace',
-  name: 'the lines and values that were skipped',
-  status: 'waived',
-  waiver: 'skipped-lines',
-  reason: 'only "synod validate --strict" rejects them (see the warnings)',
-};
 
 /** Creates a suite that measures how much of a state graph a set of traces covers. */
 export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
@@ -123,21 +112,16 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
   let paths: Paths | undefined;
   return {
     add(files, outcome) {
-      const trace = countTrace(files, outcome, { measure, limits }, tally, warnings);
+      const trace = countTrace(files, judge(files, outcome), { measure, limits }, tally, warnings);
       traces.push(trace);
       addTraceCheck(checklist, trace);
-      if (outcome.type === 'judged') listUnchecked(outcome.validation);
       return trace;
     },
     merge(json, place = {}) {
       const { report, tally: other } = readReport(json, graph, graphName, place);
       addTally(tally, other);
       traces.push(...report.traces);
-      // Thresholds belong to the run that set them.
-      addUnchecked(
-        checklist,
-        (report.unchecked ?? [unlisted]).filter(({ kind }) => kind !== 'threshold'),
-      );
+      checklist.addUnchecked(carriedOver(report.unchecked));
       for (const trace of report.traces) addTraceCheck(checklist, trace);
       for (const warning of report.warnings) warnings.add(warning);
     },
@@ -162,12 +146,30 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
     },
   };
 
-  function listUnchecked({ space, trace, warnings: uncompared }: Validation): void {
-    if (space !== listedSpace) addUnchecked(checklist, coverageChecklist(space).conclude().unchecked);
-    listedSpace = space;
-    if (uncompared.length > 0 || (trace.leftOut ?? []).length > 0) addUnchecked(checklist, [skipped]);
-    addUnchecked(checklist, droppedChecks(trace.header));
-    waiveDroppedGuards(checklist, space, 'any', loggedActions(trace));
+  /** The verdict of `synod validate` on a trace whose events match, with its invariants and remarks. */
+  function judge(files: readonly string[], outcome: TraceOutcome): TraceOutcome {
+    if (outcome.type !== 'judged') return outcome;
+    const { space, trace, warnings: uncompared } = outcome.validation;
+    if (space !== listedSpace) {
+      const { unchecked } = coverageChecklist(space).conclude();
+      checklist.addUnchecked(unchecked.filter(({ kind }) => kind !== 'invariant' && kind !== 'property'));
+      listedSpace = space;
+    }
+    if (!outcome.validation.outcome.conforms) return outcome;
+    const { expired = () => false } = limits ?? {};
+    const model = {
+      name: graphName,
+      warnings: [],
+      judge: (run: Trace, search: SearchOptions) =>
+        validateAgainstSpace(run, { space, guards: undefined, checkHeader: () => uncompared }, search),
+    };
+    const report = reportInMemory(trace, { model, files, options: { expired } });
+    const { verdict, events, reason = headline(report) ?? 'inconclusive', unchecked = [] } = report;
+    if (verdict === 'could not tell') return { type: verdict, events, reason };
+    if (verdict === 'diverges') return { ...outcome, reason };
+    // Whether there is any step is judged for all traces together.
+    checklist.addUnchecked(unchecked.filter(({ waiver }) => waiver !== 'no-steps'));
+    return { type: 'judged', validation: outcome.validation };
   }
 }
 
@@ -189,7 +191,13 @@ function countTrace(
     return { files, events, verdict: 'could not tell', reason, steps: 0, fresh: 0, exact: true };
   }
   for (const warning of outcome.validation.warnings) warnings.add(warning);
-  const coverage = measure(outcome.validation);
+  const { validation, reason: failure } = outcome;
+  // The events of a trace that violates an invariant match, but it covers nothing.
+  const coverage = measure(
+    failure === undefined
+      ? validation
+      : { ...validation, outcome: { ...validation.outcome, conforms: false } },
+  );
   const { conforms, events, exact } = coverage;
   if (!exact) {
     const reason =
@@ -202,7 +210,7 @@ function countTrace(
     files,
     events,
     verdict: conforms ? 'conforms' : 'diverges',
-    ...(outcome.reason !== undefined && { reason: outcome.reason }),
+    ...(failure !== undefined && { reason: failure }),
     steps: coverage.steps.taken.length,
     fresh: addTrace(tally, coverage),
     exact,

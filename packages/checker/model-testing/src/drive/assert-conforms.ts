@@ -1,4 +1,3 @@
-import { reasonFor } from '@synod/checklist/internal';
 import {
   type AnyVocabulary,
   divergenceError,
@@ -17,7 +16,6 @@ import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printOnce, printUnchecked } from '../print-once.js';
 import type { AnyAdapter, AnyState, UntypedAdapter } from './adapter.js';
-import { partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
 import { type DriveResult, Driver, driveAll } from './driver.js';
 import { formatDriveFailure } from './failure.js';
@@ -36,7 +34,8 @@ export interface ConformsOptions extends DriveOptions, ModelOptions {
 
 /**
  * Drives an implementation through every transition of a specification, and checks that it rejects the disabled actions
- * in each state. With the option `snapshot`, it does so in every state of the implementation.
+ * in each state, and that the invariants and safety properties of the cfg file hold.
+ * With the option `snapshot`, it does so in every state of the implementation.
  * It works with any test runner. It prints what it did not check.
  *
  * @param model a model, or the path of a TLA+ module
@@ -67,34 +66,21 @@ export async function assertConforms<V extends Vocabulary>(
   const driveOptions = { ...options, expired: settings.expired };
   if (!usesSnapshot(adapter, options.snapshot)) {
     const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
-    return assertPassed(await driveAll(opened, adapter, { behaviours }, driveOptions), false);
+    return assertPassed(await driveAll(opened, adapter, { behaviours }, driveOptions));
   }
   const driver = new Driver(opened, adapter, driveOptions);
-  assertPassed(await driver.search({ limit: settings.maxStates, limitName: '"maxStates"' }), true);
+  assertPassed(await driver.search({ limit: settings.maxStates, limitName: '"maxStates"' }));
 }
 
-function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boolean): void {
-  const { failure, left: abandoned } = report;
+function assertPassed({ conclusion, report, events }: DriveResult): void {
+  const { failure } = report;
   if (conclusion.verdict === 'violated') {
     const labels = failure?.labels.join(', ') || 'no steps';
     throw divergenceError(`${failure && formatDriveFailure(failure)}\n\nbehaviour: ${labels}`, events);
   }
   assertDecided(conclusion);
   for (const warning of report.warnings) console.warn(`synod: warning: ${warning}`);
-  if (abandoned > 0 && !isSearch) {
-    console.warn(
-      `synod: warning: not every transition was tested: ${abandoned} of ${report.behaviours} behaviours ended early, because the implementation chose another allowed transition.`,
-    );
-  }
-  // Leave out what the warnings have said.
-  printUnchecked(
-    conclusion.unchecked.filter(({ kind, waiver, reason }) =>
-      kind === 'comparison'
-        ? reason === partlyObserved || waiver === 'hidden-by-option'
-        : waiver !== 'nondeterminism' || isSearch || reason !== reasonFor('nondeterminism'),
-    ),
-    report.against,
-  );
+  printUnchecked(conclusion.unchecked, report.against);
 }
 
 /** A method called `snapshot` may do something else, such as compacting a log, so it is never called unasked. */

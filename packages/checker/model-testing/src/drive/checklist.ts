@@ -10,7 +10,6 @@ import {
 } from '@synod/state-space/internal';
 import { anyStep } from '@synod/trace-validation/internal';
 import { waiveExcludedSteps } from '../graph-policy.js';
-import type { Observer } from './observer.js';
 import { type DriveContext, transitionKey } from './run.js';
 
 type Reason = readonly [waiver: Remark, reason?: string | undefined];
@@ -21,6 +20,8 @@ export interface BehaviourChoice {
   readonly limit?: Reason | undefined;
   /** Whether the user chose them, for example to reproduce a failure. One without a step then tests its initial state. */
   readonly isReplay?: boolean;
+  /** Whether more runs may follow. Counting the transitions after each would take too long. */
+  readonly isPartial?: boolean;
 }
 
 /** What the runs of a test have done. */
@@ -36,39 +37,36 @@ export interface Evidence {
   readonly canProbe: boolean;
 }
 
-export const uncoveredTransitions: Check = {
-  kind: 'transitions',
-  name: 'the transitions that were not covered',
-};
-
 /** Lists the transitions, disabled steps and variables that the runs did not test. */
 export function waiveUntested(
   checklist: Checklist,
   context: DriveContext,
   { taken, probed, abandoned, refusals, canProbe }: Evidence,
-  { limit }: BehaviourChoice,
+  { limit, isPartial = false }: BehaviourChoice,
 ): void {
-  const { model, observer, constraints, hiddenVariables } = context;
+  const { model, constraints } = context;
   const { space } = model;
   waiveExcludedSteps(checklist, space);
   const { unbounded }: ExtendedSpace = space;
   const cause: Reason = limit ?? [
-    abandoned > 0 ? 'nondeterminism' : 'unobserved',
-    describeAvoided(context, taken),
+    'nondeterminism',
+    describeAvoided(context, taken) ??
+      (abandoned === 0 ? 'the reported state does not tell which transition was taken' : undefined),
   ];
   if (
+    isPartial ||
     unbounded !== undefined ||
     !everyTransition(space, (from, step) => taken.has(transitionKey(from, step)))
   )
-    waive(checklist, 'transitions', uncoveredTransitions.name, cause);
+    waive(checklist, 'transitions', 'the transitions that were not covered', cause);
   if (!refusals) waive(checklist, 'transitions', 'the disabled steps', ['option']);
   else if (!canProbe) {
     const reason = `the graph cannot tell them from the steps that ${constraints} excludes; pass the module and its cfg file`;
-    waive(checklist, 'transitions', 'the disabled steps', ['constraint', reason]);
+    waive(checklist, 'transitions', 'the disabled steps', ['excluded', reason]);
   } else if (unbounded !== undefined) {
     const reason = `the model's states cannot be enumerated (${unbounded.reason})`;
     waive(checklist, 'transitions', 'the disabled steps outside a sample', ['unbounded', reason]);
-  } else {
+  } else if (!isPartial) {
     const isProbed = (state: number): boolean => probed.has(state);
     if (!space.initial.every(isProbed) || !everyTransition(space, (_, { to }) => isProbed(to)))
       waive(checklist, 'transitions', 'the disabled steps of some states', cause);
@@ -76,7 +74,6 @@ export function waiveUntested(
   if (refusals && canProbe) waiveUnrequested(checklist, context);
   waiveNeverEnabled(checklist, context);
   waiveDroppedGuards(checklist, space, 'innermost');
-  waiveUnobserved(checklist, observer, hiddenVariables);
 }
 
 /** Names the actions with an outcome that was requested but never seen, and not those that merely lie behind one. */
@@ -91,29 +88,22 @@ function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<st
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
-export function waiveUnrequested(
-  checklist: Checklist,
-  { model, labels, unenumerated, unsupported }: DriveContext,
-): void {
+function waiveUnrequested(checklist: Checklist, { model, labels, unenumerated }: DriveContext): void {
   const space: ExtendedSpace = model.space;
   if (space.unbounded === undefined) waiveUnsentNames(checklist, space, 'innermost', labels);
   if (unenumerated === undefined)
     waive(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
-  const reasons = new Map(
-    unenumerated?.map(({ action, reason }) => [action, `cannot enumerate its parameters: ${reason}`]),
-  );
-  for (const [{ action }, reason] of unsupported) if (!reasons.has(action)) reasons.set(action, reason);
-  for (const [action, reason] of reasons)
+  for (const { action, reason } of unenumerated ?? [])
     waive(checklist, 'transitions', `the steps of ${action} that no state enables`, [
       'no-transition',
-      reason,
+      `cannot enumerate its parameters: ${reason}`,
     ]);
 }
 
 /** Lists the actions that no state enables, unless `waiveUnrequested` already names them. */
-export function waiveNeverEnabled(
+function waiveNeverEnabled(
   checklist: Checklist,
-  { model, labels, neverEnabled, unenumerated = [], unsupported }: DriveContext,
+  { model, labels, neverEnabled, unenumerated = [] }: DriveContext,
 ): void {
   const { unbounded, checks }: ExtendedSpace = model.space;
   // A state outside the sample may enable them.
@@ -123,7 +113,7 @@ export function waiveNeverEnabled(
   const named = paths.filter(({ calls, event }) => event.action !== calls.at(-1)?.action);
   const actions = new Set([...neverEnabled, ...named.map(({ event }) => event)].map(({ action }) => action));
   const enabled = labels.filter((label) => !neverEnabled.has(label));
-  for (const { action } of [...enabled, ...unenumerated, ...unsupported.keys()]) actions.delete(action);
+  for (const { action } of [...enabled, ...unenumerated]) actions.delete(action);
   for (const action of actions)
     waive(checklist, 'transitions', `the effect of ${action}`, ['uncompared-action', 'no state enables it']);
 }
@@ -135,28 +125,7 @@ export function waiveVariants(checklist: Checklist): void {
   waive(checklist, 'transitions', 'the other variants of the states', ['state-variants', reason]);
 }
 
-export const partlyObserved = 'missing from a state that the implementation reported';
-
-/** Lists the variables, and the parts of their values, that some observation left out. */
-export function waiveUnobserved(
-  checklist: Checklist,
-  { variables, uncompared, omitted }: Observer,
-  hiddenVariables: readonly string[] = [],
-): void {
-  for (const variable of hiddenVariables)
-    waive(checklist, 'comparison', `the value of ${variable}`, ['hidden-by-option']);
-  for (const variable of uncompared)
-    waive(checklist, 'comparison', `the value of ${variable}`, ['unobserved']);
-  for (const [variable, paths] of omitted) {
-    if (hiddenVariables.includes(variable)) continue;
-    const reason: Reason = variables.has(variable) ? ['unobserved', partlyObserved] : ['unobserved'];
-    for (const path of paths)
-      if (!uncompared.has(path)) waive(checklist, 'comparison', `the value of ${path}`, reason);
-  }
-}
-
 function waive(checklist: Checklist, kind: Check['kind'], name: string, reason: Reason): void {
-  checklist.add({ kind, name });
   checklist.remark({ kind, name }, ...reason);
 }
 

@@ -26,6 +26,8 @@ export interface Connection {
   eventOf(label: Label): NativeEvent;
   /** The longest time that a successful call has taken. */
   slowestMs(): number;
+  /** The number of calls that have succeeded. */
+  answers(): number;
 }
 
 export function connect(
@@ -43,15 +45,18 @@ export function connect(
     return params;
   };
   let slowestMs = 0;
+  let answers = 0;
   const timed = async <T>(name: string, call: () => Awaitable<T>): Promise<T> => {
     const start = performance.now();
     const result = await callInTime(expired, name, call);
     slowestMs = Math.max(slowestMs, performance.now() - start);
+    answers += 1;
     return result;
   };
   return {
     eventOf,
     slowestMs: () => slowestMs,
+    answers: () => answers,
     reset: (start) => timed('reset', () => adapter.reset(stateOf(start))),
     step: (label, expected) =>
       timed(label.key, () =>

@@ -9,7 +9,6 @@ import type { DriveOptions, DriveReport } from './report.js';
 
 export const driveOptionKinds: OptionKinds<DriveOptions> = {
   refusals: 'boolean',
-  strict: 'boolean',
   hiddenVariables: 'strings',
   ...remarkOptionKinds,
   shrink: 'boolean',
@@ -20,7 +19,7 @@ export const driveOptionKinds: OptionKinds<DriveOptions> = {
 
 /**
  * Drives an implementation through behaviours of a specification (model-based testing). After each step, the observed
- * values are compared with the set of possible states, so the implementation need not expose every variable and may
+ * values are compared with the set of possible states, so the implementation may lack the `hiddenVariables`, and
  * choose any transition with the requested label. On the first visit to a state, every disabled step is attempted and
  * must be rejected, unless only a constraint excludes it. The run stops at the first failure, which is reproduced and shrunk.
  *

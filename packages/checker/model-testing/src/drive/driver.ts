@@ -1,4 +1,4 @@
-import { Checklist, type Conclusion, type Unchecked } from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, concludeRun } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import {
   type Deadline,
@@ -12,26 +12,18 @@ import {
   type SpaceStep,
   suggestEvents,
   type Vocabulary,
-  waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import { emptyObjectWarningText } from '@synod/trace-validation/internal';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import { stepLookup } from '../behaviour/by-labels.js';
 import { constraintsOf, drivePolicy } from '../graph-policy.js';
+import { Safety } from '../safety.js';
 import type { Awaitable, UntypedAdapter } from './adapter.js';
-import {
-  type BehaviourChoice,
-  waiveNeverEnabled,
-  waiveUnobserved,
-  waiveUnrequested,
-  waiveUntested,
-  waiveVariants,
-} from './checklist.js';
+import { type BehaviourChoice, waiveUntested, waiveVariants } from './checklist.js';
 import { connect } from './connection.js';
 import { adapterTrials } from './event-trial.js';
 import { failureReport } from './failure.js';
-import { assertVariables } from './hidden-variables.js';
+import { readHidden } from './hidden-variables.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
@@ -46,7 +38,6 @@ import {
 import { type SearchOptions, SnapshotSearch } from './search.js';
 import { type FailedRun, reproduceAndShrink, type ShrunkFailure } from './shrink.js';
 import { openUnconstrained } from './unconstrained.js';
-import { excuseUnsupported } from './unsupported.js';
 
 export interface DriverOptions extends DriveOptions {
   readonly expired?: Deadline | undefined;
@@ -69,8 +60,6 @@ export class Driver {
   /** The latest failure, and the requests that reproduce it. */
   failure: DriveFailure | undefined;
   events: readonly NativeEvent[] = [];
-  /** Whether a run has taken a step that may or may not be allowed. */
-  isUndecided: boolean = false;
 
   #failedAction: string | undefined;
   readonly #options: DriverOptions;
@@ -92,6 +81,8 @@ export class Driver {
     });
     this.#checklist = modelChecklist(model, drivePolicy);
     this.#checklist.add(steps);
+    for (const path of options.hiddenVariables ?? [])
+      this.#checklist.remark({ kind: 'comparison', name: `the value of ${path}` }, 'hidden-by-option');
     this.#refusals = options.refusals ?? true;
     this.#canProbe = knowsDisabledSteps(this.#context);
   }
@@ -108,7 +99,7 @@ export class Driver {
   ): Promise<DriveFailure | undefined> {
     const context = this.#context;
     const run = await this.#withAdvice(
-      runBehaviour(context, behaviour, this.#refusals && this.#canProbe ? probed : undefined),
+      runPlan(context, { behaviour }, this.#refusals && this.#canProbe ? probed : undefined),
     );
     if (probed !== this.#probed) for (const state of probed) this.#probed.add(state);
     this.#count(run);
@@ -179,15 +170,9 @@ export class Driver {
     return this.#context.connection.eventOf(label);
   }
 
-  /** The values that were not compared and the steps that were not requested, so far. It is cheaper than `conclude`. */
-  omitted(): readonly Unchecked[] {
-    const context = this.#context;
-    const omitted = new Checklist();
-    waiveUnobserved(omitted, context.observer, context.hiddenVariables);
-    waiveNeverEnabled(omitted, context);
-    waiveDroppedGuards(omitted, context.model.space, 'innermost');
-    if (this.#refusals) waiveUnrequested(omitted, context);
-    return omitted.conclude(this.#options).unchecked;
+  /** Changes with each answer of the adapter. */
+  get answers(): number {
+    return this.#context.connection.answers();
   }
 
   conclude(choice: BehaviourChoice): DriveResult {
@@ -208,14 +193,15 @@ export class Driver {
       };
       waiveUntested(checklist, context, evidence, choice);
     }
-    const conclusion = checklist.conclude(this.#options);
+    context.safety.decide(checklist);
+    const conclusion = concludeRun(checklist, 'drive', this.#options);
     const report: DriveReport = {
       spec: model.spec,
       against: model.name,
       verdict: conclusion.verdict === 'violated' ? 'diverges' : 'conforms',
       ...total,
       ...(failure === undefined ? {} : { failure }),
-      warnings: [...model.warnings, ...observationWarnings(context)],
+      warnings: model.warnings,
       unchecked: conclusion.unchecked,
     };
     return { conclusion, report, covered: this.#taken.size, events };
@@ -228,9 +214,7 @@ export class Driver {
     total.refusals += run.rejections;
     if (run.abandoned) total.left += 1;
     this.#options.onProgress?.(total);
-    if (run.undecided === undefined) return;
-    this.isUndecided = true;
-    this.#checklist.leaveUndecided(steps, run.undecided);
+    if (run.undecided !== undefined) this.#checklist.leaveUndecided(steps, run.undecided);
   }
 
   /** Builds the report of every failure. */
@@ -267,28 +251,14 @@ export async function driveAll<V extends Vocabulary>(
   throw new InputError('no-behaviours', 'there are no behaviours to run, so nothing would be checked.');
 }
 
-/** After an unsupported request, the behaviour starts again without it. */
-async function runBehaviour(
-  context: DriveContext,
-  behaviour: SpaceBehaviour,
-  probed: Set<number> | undefined,
-): Promise<RunOutcome> {
-  let rejections = 0;
-  for (;;) {
-    const run = await runPlan(context, { behaviour }, probed);
-    rejections += run.rejections;
-    if (!excuseUnsupported(context, run)) return { ...run, rejections };
-  }
-}
-
 function createContext(
   model: Model,
   adapter: UntypedAdapter,
-  { strict = false, hiddenVariables = [], expired }: DriverOptions,
+  { hiddenVariables = [], expired }: DriverOptions,
   onStep: (from: number, step: SpaceStep) => void,
 ): DriveContext {
   const { space } = model;
-  assertVariables(hiddenVariables, space);
+  const hidden = readHidden(hiddenVariables, space);
   const requests = requestsOf(model);
   const constraints = constraintsOf(space);
   return {
@@ -296,9 +266,8 @@ function createContext(
     adapter,
     connection: connect(adapter, space, requests, expired),
     ...requests,
-    strict,
-    hiddenVariables,
-    unsupported: new Map(),
+    hidden,
+    safety: new Safety(space),
     avoided: new Map(),
     stepsOf: stepLookup(space),
     observer: createObserver(space),
@@ -306,19 +275,4 @@ function createContext(
     unconstrained: constraints === '' ? undefined : openUnconstrained(space, requests.labels),
     onStep,
   };
-}
-
-/** Warns about the values that were never compared. */
-function observationWarnings({
-  observer: { variables, uncompared },
-  model,
-  hiddenVariables,
-}: DriveContext): readonly string[] {
-  const partial = Array.from(uncompared, (name) => emptyObjectWarningText([`observe().${name}`]));
-  const missing = model.space.variables.filter(
-    (name) => !variables.has(name) && !hiddenVariables.includes(name),
-  );
-  if (missing.length === 0) return partial;
-  if (variables.size === 0) return ['no state was compared: observe() never returned a variable.'];
-  return [`not compared, because observe() never returned a value for: ${missing.join(', ')}.`, ...partial];
 }

@@ -26,7 +26,7 @@ export async function failureReport(
   const labels = plan.behaviour.steps.map((step) => step.label.key);
   const endsInDisabledStep = plan.disabledStep !== undefined && label !== undefined;
   // The failure is established, so an explanation that fails is just left out.
-  const report = await traceReport(model, run.trace).catch(() => undefined);
+  const report = await traceReport(model, run.trace, kind === 'violation').catch(() => undefined);
   return {
     kind,
     message: remark === undefined ? message : `${message}. ${remark}`,
@@ -39,10 +39,14 @@ export async function failureReport(
 }
 
 /** Validates the trace of a run. Returns undefined if the trace conforms or has no events. */
-async function traceReport(model: Model, lines: readonly string[]): Promise<TraceReport | undefined> {
+async function traceReport(
+  model: Model,
+  lines: readonly string[],
+  invariants: boolean,
+): Promise<TraceReport | undefined> {
   if (lines.length < 2) return undefined;
   const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'run' });
-  const { report } = checkTrace(withoutLocations(trace), model, [], { invariants: false });
+  const { report } = checkTrace(withoutLocations(trace), model, [], { invariants });
   return report.verdict === 'diverges' ? report : undefined;
 }
 

@@ -1,16 +1,9 @@
-import { differences, matches, type Pattern, type StateSpace } from '@synod/state-space/internal';
+import { differences, type Pattern, type StateSpace } from '@synod/state-space/internal';
 import { InputError, type Json } from '@synod/tla';
 import { type Encoded, encodeObservation } from '@synod/tla/internal';
-import {
-  Binder,
-  type Check,
-  exactChecks,
-  hasWildcard,
-  readPattern,
-  satisfiesChecks,
-} from '@synod/trace-validation/internal';
+import { Binder, type Check, readPattern, satisfiesChecks } from '@synod/trace-validation/internal';
 import type { JsonValues } from '../behaviour/to-trace.js';
-import { createOmissionLog, type OmissionLog, omissions } from './omissions.js';
+import { hidingAdvice, omissions, type Path } from './hidden-variables.js';
 
 /** The state of the system under test, as returned by one call of the adapter's `observe`. */
 export interface Observation {
@@ -26,11 +19,6 @@ export interface Observer {
   read(observed: unknown): Observation;
   /** The variables observed so far. */
   readonly variables: ReadonlySet<string>;
-  /** Updates `uncompared` and `omitted` after an observation has matched the given states. */
-  recordMatch(observation: Observation, states: readonly { readonly state: number }[]): void;
-  /** Variables that were not fully compared, because an observed `{}` (a wildcard) matched a non-empty function. */
-  readonly uncompared: ReadonlySet<string>;
-  readonly omitted: OmissionLog['paths'];
 }
 
 /** The maximum number of cached observations. The cache avoids parsing frequent observations repeatedly. */
@@ -40,22 +28,8 @@ export function createObserver(space: StateSpace): Observer {
   const binder = new Binder(space, { format: 'synod' });
   const variables = new Set<string>();
   const cache = new Map<string, Observation>();
-  const uncompared = new Set<string>();
-  const log = createOmissionLog();
   return {
     variables,
-    omitted: log.paths,
-    uncompared,
-    recordMatch({ checks }, states) {
-      for (const check of exactChecks(checks.filter(({ pattern }) => hasWildcard(pattern)))) {
-        if (!states.some(({ state }) => matches(check.pattern, check.read(state))))
-          uncompared.add(check.name);
-      }
-      const byState = states.map(({ state }) => omissions(checks, space, state));
-      // An observation that is a whole state also matches the states that have more keys.
-      const fewest = shortest(byState).length;
-      for (const omitted of byState) if (omitted.length === fewest) log.record(omitted);
-    },
     read(observed) {
       const json = copyJson(observed);
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
@@ -112,7 +86,7 @@ function copyJson(observed: unknown): unknown {
   } catch (error) {
     throw invalidObservation((error as Error).message);
   }
-  // An undefined field of an object counts as unobserved, and is listed as an omission.
+  // An undefined field of an object counts as an omission.
   const invalid = encoded.dropped.find(({ isUnsetField }) => !isUnsetField);
   if (invalid !== undefined) throw invalidObservation(`${invalid.path} is ${invalid.description}`);
   return encoded.json;
@@ -142,11 +116,17 @@ export function differenceText(checks: readonly Check[], states: readonly number
 }
 
 /** Like {@link differenceText}, but names what the observation omits if it has no wrong value. */
-export function mismatchText(checks: readonly Check[], space: StateSpace, states: readonly number[]): string {
+export function mismatchText(
+  checks: readonly Check[],
+  space: StateSpace,
+  states: readonly number[],
+  hidden: readonly Path[],
+): string {
   const matching = states.filter((state) => satisfiesChecks(checks, state));
   if (matching.length === 0) return differenceText(checks, states);
-  const nearest = shortest(matching.map((state) => omissions(checks, space, state)));
-  return summarize(nearest.map(({ path }) => `${path} is missing or incomplete`));
+  const nearest = shortest(matching.map((state) => omissions(checks, space, state, hidden)));
+  const text = summarize(nearest.map((path) => `${path} is missing or incomplete`));
+  return text + hidingAdvice(nearest.slice(0, maxDifferences));
 }
 
 function summarize(texts: readonly string[]): string {

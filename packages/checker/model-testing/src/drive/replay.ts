@@ -1,6 +1,12 @@
 // Replays a counterexample of the specification against an implementation, to find out whether it has the same bug.
 
-import type { Check, Checklist, Conclusion } from '@synod/checklist/internal';
+import {
+  type Check,
+  type Checklist,
+  type Conclusion,
+  concludeRun,
+  type RemarkOptions,
+} from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import { type Model, modelChecklist, type SpaceStep } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
@@ -9,7 +15,6 @@ import { stepLookup } from '../behaviour/by-labels.js';
 import { type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
 import { replayPolicy } from '../graph-policy.js';
 import type { NativeAdapter } from './adapter.js';
-import { waiveUnobserved } from './checklist.js';
 import { type Counterexample, resolveCounterexample } from './counterexample.js';
 import { sampleLabels } from './labels.js';
 import { createObserver, differenceText, type Observation, type Observer } from './observer.js';
@@ -31,12 +36,17 @@ export interface ReplayReport {
   readonly warnings: readonly string[];
 }
 
-interface Ending extends Pick<ReplayReport, 'outcome' | 'message'> {
-  /** The action on which the outcome rests, if the implementation was never seen to perform it. */
-  readonly unknownAction?: string;
-}
+type Ending = Pick<ReplayReport, 'outcome' | 'message'>;
 
 const inconclusive = (message: string): Ending => ({ outcome: 'inconclusive', message });
+
+function notReproduced(message: string, { action }: Label, isKnown: boolean): Ending {
+  if (isKnown)
+    return { outcome: 'not reproduced', message: `${message}. Other steps may still lead to the violation` };
+  return inconclusive(
+    `${message}. However, it was never seen to perform ${action}, so its adapter may not know that name`,
+  );
+}
 
 /** A replay in progress. */
 interface Replay extends Counterexample {
@@ -57,6 +67,7 @@ export async function replayCounterexample(
   model: Model,
   adapter: NativeAdapter,
   trace: Trace,
+  options: RemarkOptions = {},
 ): Promise<{ readonly conclusion: Conclusion; readonly report: ReplayReport }> {
   const checklist = modelChecklist(model, replayPolicy);
   const counterexample = resolveCounterexample(model, trace);
@@ -78,7 +89,8 @@ export async function replayCounterexample(
     steps: Math.max(0, replay.candidates.length - 1),
     warnings: [...model.warnings, ...trace.warnings],
   };
-  return { conclusion: conclude(checklist, replay, ending), report };
+  decide(checklist, replay, ending);
+  return { conclusion: concludeRun(checklist, undefined, options), report };
 }
 
 /** The check of the cfg file that each kind of violation fails. */
@@ -89,12 +101,8 @@ const violatedKinds: { readonly [kind: string]: Check['kind'] } = {
   deadlock: 'deadlock',
 };
 
-function conclude(
-  checklist: Checklist,
-  replay: Replay,
-  { outcome, message, unknownAction }: Ending,
-): Conclusion {
-  const { violation, observer } = replay;
+function decide(checklist: Checklist, replay: Replay, { outcome, message }: Ending): void {
+  const { violation, observer, space } = replay;
   const listed = (kind: Check['kind'], name: string): Check => {
     checklist.add({ kind, name });
     return { kind, name };
@@ -104,11 +112,8 @@ function conclude(
   else checklist.pass(check, { unit: 'runs', count: 1 });
   if (outcome === 'reproduced')
     checklist.fail(listed(violatedKinds[violation?.kind ?? ''] ?? 'replay', violation?.name ?? 'deadlock'));
-  if (outcome === 'not reproduced')
-    checklist.remark(listed('replay', 'the other paths to this violation'), 'not-reproduced');
-  if (unknownAction !== undefined) checklist.remark(listed('action', unknownAction), 'unknown-action');
-  waiveUnobserved(checklist, observer);
-  return checklist.conclude();
+  for (const name of new Set(space.variables).difference(observer.variables))
+    checklist.remark({ kind: 'comparison', name: `the value of ${name}` }, 'hidden-by-option');
 }
 
 async function run(replay: Replay): Promise<Ending> {
@@ -121,7 +126,7 @@ async function run(replay: Replay): Promise<Ending> {
       `after reset, the program is not in the initial state of the counterexample: ${difference}`,
     );
   }
-  record(replay, [behaviour.start]);
+  replay.candidates.push([behaviour.start]);
   for (const step of behaviour.steps) {
     const ending = await takeStep(replay, step);
     if (ending !== undefined) return ending;
@@ -132,14 +137,6 @@ async function run(replay: Replay): Promise<Ending> {
 async function observe(replay: Replay): Promise<Observation> {
   replay.observation = replay.observer.read(await replay.adapter.observe());
   return replay.observation;
-}
-
-function record({ observer, observation, candidates }: Replay, states: readonly number[]): void {
-  observer.recordMatch(
-    observation as Observation,
-    states.map((state) => ({ state })),
-  );
-  candidates.push(states);
 }
 
 /** Returns whether the implementation took the step. */
@@ -161,7 +158,7 @@ async function takeStep(replay: Replay, { label, to }: SpaceStep): Promise<Endin
     const message = `the program rejected ${step}, so it does not follow this counterexample`;
     const isKnown =
       hasTaken(replay, label) || (await acceptsAction(replay.adapter, space, behaviour.start, label.action));
-    return { outcome: 'not reproduced', message, ...(!isKnown && { unknownAction: label.action }) };
+    return notReproduced(message, label, isKnown);
   }
   const { checks } = observation;
   if (!satisfiesChecks(checks, to))
@@ -171,10 +168,7 @@ async function takeStep(replay: Replay, { label, to }: SpaceStep): Promise<Endin
   // The observed values spare the search of a set that cannot be enumerated.
   const after = space.variables.map((name) => checks.find((check) => check.name === name)?.pattern);
   const reached = current.flatMap((state) => stepLookup(space, after)(state, label).map((next) => next.to));
-  record(
-    replay,
-    [...new Set([to, ...reached])].filter((state) => satisfiesChecks(checks, state)),
-  );
+  candidates.push([...new Set([to, ...reached])].filter((state) => satisfiesChecks(checks, state)));
   return undefined;
 }
 
@@ -268,11 +262,11 @@ async function findProgress(replay: Replay, followed: string): Promise<Ending | 
       ? inconclusive(
           `${followed}. The counterexample then stops forever although ${label.key} is possible, and a replay cannot show whether the program would`,
         )
-      : {
-          outcome: 'not reproduced',
-          message: `${followed}, but is not stuck there: it accepted ${label.key}, which the specification does not allow`,
-          ...(!isKnown && { unknownAction: label.action }),
-        };
+      : notReproduced(
+          `${followed}, but is not stuck there: it accepted ${label.key}, which the specification does not allow`,
+          label,
+          isKnown,
+        );
   }
   return undefined;
 }

@@ -7,11 +7,9 @@ export interface DriveOptions extends RemarkOptions {
   /** Whether to check, once in each state, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
   /**
-   * Whether to fail if `observe` omits a variable or a part of one, or if `step` throws for a step that no state enables.
-   * By default, these are listed as not checked.
+   * What the program lacks: variables, such as history variables, or parts of them, such as `node[*].sent`. `observe`
+   * must report everything else.
    */
-  readonly strict?: boolean;
-  /** The variables that the program lacks, such as history variables. `strict` does not require them. They are listed as not checked. */
   readonly hiddenVariables?: readonly string[] | undefined;
   /** Whether to shrink a failing behaviour. Default: true. */
   readonly shrink?: boolean;
@@ -41,7 +39,7 @@ export interface DriveReport {
    */
   readonly left: number;
   readonly failure?: DriveFailure;
-  /** Warnings about anything that was not compared, such as a variable that was never observed. */
+  /** Warnings from loading the model. */
   readonly warnings: readonly string[];
   /** What was not checked, and why. */
   readonly unchecked?: readonly Unchecked[];
@@ -57,6 +55,8 @@ export interface DriveFailure {
     | 'observation'
     /** The values observed after a rejected step differ from those observed before it. */
     | 'changed'
+    /** An invariant or a safety property of the cfg file is violated. */
+    | 'violation'
     /** An adapter method threw. */
     | 'threw';
   /** Names the failing step and what went wrong. */

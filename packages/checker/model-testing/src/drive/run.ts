@@ -5,22 +5,22 @@ import { satisfiesChecks } from '@synod/trace-validation/internal';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/behaviour.js';
 import type { StepLookup } from '../behaviour/by-labels.js';
 import { eventLine, headerLine, type JsonValues, stateJson } from '../behaviour/to-trace.js';
+import type { Safety, Visit } from '../safety.js';
 import type { UntypedAdapter } from './adapter.js';
 import type { Connection } from './connection.js';
-import { hidingAdvice, initialStatesLike, withoutHidden } from './hidden-variables.js';
+import { initialStatesLike, omissions, type Path } from './hidden-variables.js';
 import { isEverEnabled, type Requests } from './labels.js';
 import { mismatchText, type Observation, type Observer } from './observer.js';
-import { isComplete, type Strictness } from './omissions.js';
 import type { DriveFailure } from './report.js';
-import type { UnconstrainedStates } from './unconstrained.js';
+import { stepsBetween, type UnconstrainedStates } from './unconstrained.js';
 
 /** The model, adapter and caches that all runs share. */
-export interface DriveContext extends Requests, Strictness {
+export interface DriveContext extends Requests {
   readonly model: Model;
   readonly adapter: UntypedAdapter;
   readonly connection: Connection;
-  /** The never-enabled steps that are no longer requested, each with the reason. */
-  readonly unsupported: Map<Label, string>;
+  readonly hidden: readonly Path[];
+  readonly safety: Safety;
   /** The action of each requested transition in whose place the implementation took another, by `transitionKey`. */
   readonly avoided: Map<string, string>;
   readonly stepsOf: StepLookup;
@@ -46,8 +46,6 @@ export interface RunFailure {
   /** The step that was attempted; undefined for `reset`. */
   readonly label?: Label;
   readonly thrown?: string;
-  /** Whether the request for a never-enabled step threw. */
-  readonly isUnsupported?: boolean;
   /** The run up to the failure, for reproducing it. */
   readonly plan: Plan;
 }
@@ -73,6 +71,7 @@ export interface RunState {
   candidates: readonly Candidate[];
   /** Likewise, without the model's constraints. The implementation may be in any of these. */
   unconstrained: UnconstrainedStates | undefined;
+  visit: Visit;
   observation: Observation;
   init: JsonValues;
   readonly lines: string[];
@@ -101,15 +100,13 @@ function isEnabled({ context }: RunState, state: number, label: Label): boolean 
 }
 
 function matchesObservation({ context, observation: { checks } }: RunState, state: number): boolean {
-  return satisfiesChecks(checks, state) && isComplete(checks, context.model.space, state, context);
+  const { model, hidden } = context;
+  return satisfiesChecks(checks, state) && omissions(checks, model.space, state, hidden).length === 0;
 }
 
 /** Describes why the last observation matches none of the states. */
 function describeMismatch({ context, observation: { checks } }: RunState, states: readonly number[]): string {
-  const { model, hiddenVariables, observer } = context;
-  const text = mismatchText(checks, withoutHidden(model.space, hiddenVariables), states);
-  const isOmission = states.some((state) => satisfiesChecks(checks, state));
-  return isOmission ? text + hidingAdvice(model.space, hiddenVariables, observer.variables) : text;
+  return mismatchText(checks, context.model.space, states, context.hidden);
 }
 
 /** The return value of an adapter method, or the error that it threw. */
@@ -189,11 +186,12 @@ export async function runPlan(
 
 /** A run before its `reset`. */
 export function startRun(context: DriveContext, start: number): RunState {
-  const starts = initialStatesLike(context.model.space, context.hiddenVariables, start);
+  const starts = initialStatesLike(context.model.space, context.hidden, start);
   return {
     context,
     candidates: starts.map((state) => ({ state })),
     unconstrained: context.unconstrained?.(starts),
+    visit: { states: [] },
     observation: { json: {}, checks: [], text: () => '' },
     init: stateJson(context.model.space, start),
     lines: [],
@@ -265,8 +263,11 @@ export async function reset(run: RunState, start: number): Promise<StopReason> {
   run.observation = observation.value;
   run.candidates = run.candidates.filter(({ state }) => matchesObservation(run, state));
   if (run.candidates.length > 0) {
-    run.context.observer.recordMatch(run.observation, run.candidates);
-    return undefined;
+    run.visit = run.context.safety.start(statesOf(run));
+    const { violation } = run.visit;
+    return violation === undefined
+      ? undefined
+      : { kind: 'violation', plan, message: `${violation} in the initial state` };
   }
   run.init = run.observation.json;
   run.lines.push(JSON.stringify({ state: run.observation.json }));
@@ -278,13 +279,10 @@ export async function reset(run: RunState, start: number): Promise<StopReason> {
 async function probeState(run: RunState, probed: Set<number>, labels: readonly Label[]): Promise<StopReason> {
   const [current] = run.candidates;
   const isKnown = run.candidates.length === 1;
-  if (
-    current === undefined ||
-    (isKnown ? probed.has(current.state) : run.context.hiddenVariables.length === 0)
-  )
+  if (current === undefined || (isKnown ? probed.has(current.state) : run.context.hidden.length === 0))
     return undefined;
   for (const label of labels) {
-    if (run.context.unsupported.has(label) || !isDisabled(run, label)) continue;
+    if (!isDisabled(run, label)) continue;
     const stop = await attemptDisabledStep(run, label);
     if (stop !== undefined) return stop;
   }
@@ -302,7 +300,6 @@ export async function attemptDisabledStep(run: RunState, label: Label): Promise<
     return {
       kind: 'threw',
       ...failureFields,
-      isUnsupported: run.context.neverEnabled.has(label),
       ...describeThrow(`the disabled step ${label.key}`, response.error),
     };
   }
@@ -380,9 +377,7 @@ export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopR
     const message = `the implementation rejected ${label.key}, which the specification allows here`;
     const failure = { kind: 'refused', ...failureFields, message } as const;
     // An earlier step may have crossed a constraint unnoticed only if part of the state is hidden.
-    return run.steps > 0 && run.observation.checks.length < space.variables.length
-      ? unlessExcluded(context, failure)
-      : failure;
+    return run.steps > 0 && context.hidden.length > 0 ? unlessExcluded(context, failure) : failure;
   }
   const observation = await observe(run);
   run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
@@ -394,9 +389,14 @@ export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopR
     };
   run.observation = observation.value;
   run.candidates = possible.filter(({ state }) => matchesObservation(run, state));
+  const before = run.unconstrained;
   if (hasLeftModel(run, label)) {
     run.steps += 1;
-    return 'abandoned';
+    // After an earlier step may have crossed a constraint, the checks need not hold any more.
+    const crossing = before?.size === candidates.length ? stepsBetween(before, run.unconstrained, label) : [];
+    return (
+      violationAfter(before && context.safety.beyond(before.space, crossing), failureFields) ?? 'abandoned'
+    );
   }
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
@@ -407,13 +407,27 @@ export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopR
   if (candidates.length === 1 && predecessor !== undefined && !run.candidates.includes(intended))
     context.avoided.set(transitionKey(predecessor.candidate.state, predecessor.step), label.action);
   recordStep(run, candidates);
-  return undefined;
+  run.visit = context.safety.after(run.visit, label, statesOf(run));
+  return violationAfter(run.visit.violation, failureFields);
+}
+
+function violationAfter(
+  violation: string | undefined,
+  { label, plan }: { readonly label: Label; readonly plan: Plan },
+): RunFailure | undefined {
+  if (violation === undefined) return undefined;
+  const message = `${violation} after ${label.key}. The specification allows that step, so it has the bug too`;
+  return { kind: 'violation', label, plan, message };
+}
+
+function statesOf({ candidates }: RunState): readonly number[] {
+  return candidates.map(({ state }) => state);
 }
 
 /** Follows a step without the constraints. Returns whether the run cannot continue, because the step may have crossed one. */
 function hasLeftModel(run: RunState, label: Label): boolean {
   if (run.unconstrained === undefined) return false;
-  run.unconstrained = run.unconstrained.after(label, run.observation, run.context);
+  run.unconstrained = run.unconstrained.after(label, run.observation, run.context.hidden);
   if (run.unconstrained === undefined) return true;
   const beyond = run.unconstrained.size - run.candidates.length;
   return beyond > (run.candidates.length === 0 ? 0 : maxStatesBeyond);
@@ -428,8 +442,7 @@ function unlessExcluded(context: DriveContext, failure: RunFailure): StopReason 
 }
 
 function recordStep(run: RunState, previous: readonly Candidate[]): void {
-  const { context, candidates, observation } = run;
-  context.observer.recordMatch(observation, candidates);
+  const { context, candidates } = run;
   run.steps += 1;
   const step = candidates[0]?.predecessor;
   const isExact = previous.length === 1 && candidates.length === 1 && (run.unconstrained?.size ?? 1) === 1;

@@ -22,7 +22,6 @@ import {
 import { perform, type Request, requestsAt } from './search-requests.js';
 import type { ShrunkFailure } from './shrink.js';
 import { type Snapshot, snapshotDifference, takeSnapshot } from './snapshot.js';
-import { excuseUnsupported } from './unsupported.js';
 
 /** Replays make a state cost far more than a reducer's, so the default limit is this plus ten for each model state. */
 const baseLimit = 1000;
@@ -122,7 +121,6 @@ export class SnapshotSearch {
     const { candidates, unconstrained } = first.run;
     let current: typeof first | undefined = first;
     for (const request of requestsAt(first.run, probed !== undefined)) {
-      if (this.#context.unsupported.has(request.label)) continue;
       current ??= await this.#restore(state);
       const { run, exact } = current;
       const route = { start: state.start, path: [...state.path, request] };
@@ -132,8 +130,7 @@ export class SnapshotSearch {
       current = undefined;
       const isOffCourse = run.candidates.every((candidate) => candidate.state !== request.step?.to);
       const outcome = this.#finish(run, stop ?? (request.step && isOffCourse ? 'abandoned' : undefined));
-      if (outcome.failed !== undefined && !excuseUnsupported(this.#context, outcome))
-        return this.#confirm(outcome, route, state);
+      if (outcome.failed !== undefined) return this.#confirm(outcome, route, state);
     }
     if (current !== undefined) this.#finish(current.run, undefined);
     if (candidates.length === 1 && (unconstrained?.size ?? 1) === 1)
@@ -190,8 +187,8 @@ export class SnapshotSearch {
     const snapshot = await takeSnapshot(this.#context.connection, interner).catch((error: unknown) => {
       throw error instanceof InputError ? this.#located(error, run.requests) : error;
     });
-    const { observation, candidates, unconstrained } = run;
-    const possible = [candidates.map(({ state }) => state), unconstrained?.states ?? []];
+    const { observation, candidates, unconstrained, visit } = run;
+    const possible = [candidates.map(({ state }) => state), unconstrained?.states ?? [], visit.states];
     const sorted = possible.map((states) => states.toSorted((a, b) => a - b));
     const view = interner.identify(JSON.stringify([observation.text(), sorted])).content;
     const [content, exact] = [interner.pair(snapshot.content, view), interner.pair(snapshot.exact, view)];

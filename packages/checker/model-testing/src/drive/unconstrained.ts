@@ -4,11 +4,12 @@ import type { Label } from '@synod/spec';
 import { type ExtendedSpace, matches, type StateSpace } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { stepLookup } from '../behaviour/by-labels.js';
+import { omissions, type Path } from './hidden-variables.js';
 import type { Observation } from './observer.js';
-import { isComplete, type Strictness } from './omissions.js';
 
 /** The states of the specification without its constraints that are consistent with a run so far. */
 export interface UnconstrainedStates {
+  readonly space: StateSpace;
   readonly size: number;
   readonly states: readonly number[];
   /** Whether a step is enabled in some of the states. Also true if that cannot be evaluated. */
@@ -16,7 +17,7 @@ export interface UnconstrainedStates {
   /** Whether a step is disabled in some of the states. Also true if that cannot be evaluated. */
   mayReject(label: Label): boolean;
   /** The states after a step that match an observation. Undefined if they cannot be evaluated. */
-  after(label: Label, observation: Observation, strictness: Strictness): UnconstrainedStates | undefined;
+  after(label: Label, observation: Observation, hidden: readonly Path[]): UnconstrainedStates | undefined;
 }
 
 /**
@@ -52,18 +53,32 @@ function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedSt
       unlessInputError(() => states.map((state) => stepsOf(state, label).map(({ to }) => to)), 'evaluation'),
     );
   return {
+    space,
     size: states.length,
     states,
     mayAccept: (label) => successors(label)?.some((targets) => targets.length > 0) ?? true,
     mayReject: (label) => successors(label)?.some((targets) => targets.length === 0) ?? true,
-    after(label, { checks }, strictness) {
+    after(label, { checks }, hidden) {
       const targets = successors(label)?.flat();
       const isMatch = (state: number): boolean =>
         checks.every(({ name, pattern }) => matches(pattern, valueOf(space, state, name))) &&
-        isComplete(checks, space, state, strictness);
+        omissions(checks, space, state, hidden).length === 0;
       return targets && statesOf(space, [...new Set(targets)].filter(isMatch));
     },
   };
+}
+
+/** The steps with a label that lead from some of the states to some of the others. */
+export function stepsBetween(
+  { space, states }: UnconstrainedStates,
+  after: UnconstrainedStates | undefined,
+  label: Label,
+): readonly (readonly [from: number, to: number])[] {
+  if (after === undefined) return [];
+  const targets = new Set(after.states);
+  return states.flatMap((from) =>
+    stepLookup(space)(from, label).flatMap(({ to }) => (targets.has(to) ? [[from, to] as const] : [])),
+  );
 }
 
 function valueOf(space: StateSpace, state: number, variable: string): TlaValue {

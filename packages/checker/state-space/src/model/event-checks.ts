@@ -1,5 +1,5 @@
 // What a model's events leave unchecked.
-import type { Check, Checklist, Remark } from '@synod/checklist/internal';
+import type { Checklist } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
@@ -8,7 +8,7 @@ type WithEvents = ExtendedSpace | { readonly checks?: Pick<SpaceChecks, 'events'
 
 export function waiveUnnamedSteps(checklist: Checklist, { checks }: WithEvents): void {
   for (const action of checks?.events?.unnamedSteps() ?? [])
-    waive(checklist, { kind: 'transitions', name: `the steps of ${action}` }, 'unnamed-steps');
+    checklist.remark({ kind: 'transitions', name: `the steps of ${action}` }, 'unnamed-steps');
 }
 
 /** The `action` of each event in a run. */
@@ -39,10 +39,10 @@ export function waiveDroppedGuards(
   for (const guard of used) {
     if (guard.names.length > 0) {
       const check = { kind: 'transitions', name: `the guard ${guardText(guard)}` } as const;
-      waive(checklist, check, 'dropped-parameter', `the event ${[...losses].join(', ')}. ${advice}`);
+      checklist.remark(check, 'dropped-parameter', `the event ${[...losses].join(', ')}. ${advice}`);
     } else if (logged === undefined) {
       const check = { kind: 'transitions', name: `the values outside ${guardText(guard)}` } as const;
-      waive(checklist, check, 'outside-range');
+      checklist.remark(check, 'outside-range');
     }
   }
 }
@@ -55,10 +55,5 @@ export function waiveUnsentNames(
   labels: readonly Label[],
 ): void {
   for (const name of checks?.events?.unsentNames(naming, labels) ?? [])
-    waive(checklist, { kind: 'transitions', name }, 'outside-range');
-}
-
-function waive(checklist: Checklist, check: Check, waiver: Remark, reason?: string): void {
-  checklist.add(check);
-  checklist.remark(check, waiver, reason);
+    checklist.remark({ kind: 'transitions', name }, 'outside-range');
 }

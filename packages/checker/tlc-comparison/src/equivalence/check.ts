@@ -1,6 +1,12 @@
 // Compares a program with a TLA+ module, and decides each check of that comparison.
 
-import type { Check, Checklist, Conclusion, Remark } from '@synod/checklist/internal';
+import {
+  type Check,
+  type Checklist,
+  type Conclusion,
+  concludeRun,
+  type Remark,
+} from '@synod/checklist/internal';
 import { syntaxWarnings, ViolationExplainer } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import {
@@ -23,7 +29,7 @@ import {
 } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { thousands } from '@synod/tla/internal';
-import { exploredChecklist, graphComparison } from '../checklist.js';
+import { asksForDeadlock, exploredChecklist, graphComparison } from '../checklist.js';
 import type { Divergence } from '../divergence.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { differenceText, tlcSideNames } from '../explain/format.js';
@@ -114,7 +120,7 @@ async function compare(
   if (difference === undefined) interruptible(expired, () => waiveOutsideRanges(checklist, explored));
   if (search.found.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
 
-  const conclusion = checklist.conclude(options);
+  const conclusion = concludeRun(checklist, 'equivalence', options);
   const passed = (...kinds: readonly Check['kind'][]): readonly string[] =>
     conclusion.passed.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
   const report = {
@@ -214,13 +220,11 @@ function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
   for (const { action, reason } of unenumerated)
     waive(checklist, `the other parameters of ${action}`, 'no-transition', reason);
   const constraints = constraintNames(spec.config);
-  if (constraints.length > 0) waive(checklist, `the steps beyond ${constraints.join(', ')}`, 'constraint');
+  if (constraints.length > 0) waive(checklist, `the steps beyond ${constraints.join(', ')}`, 'excluded');
 }
 
 function waive(checklist: Checklist, name: string, waiver: Remark, reason?: string): void {
-  const check: Check = { kind: 'transitions', name };
-  checklist.add(check);
-  checklist.remark(check, waiver, reason);
+  checklist.remark({ kind: 'transitions', name }, waiver, reason);
 }
 
 function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {
@@ -229,7 +233,7 @@ function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {
     waive(
       checklist,
       `the parameters of ${event.type} that Next does not range over`,
-      'no-transition',
+      'outside-range',
       reason,
     );
   }
@@ -244,6 +248,7 @@ async function modelFailures({
 }: Reference): Promise<readonly Failure[]> {
   const violations = [
     ...compiled.broken,
+    ...((asksForDeadlock(config) ? compiled.deadlocks : undefined) ?? []),
     ...(compiled.instances ?? []).flatMap(({ divergence }) => divergence ?? []),
   ];
   const explained =

@@ -8,9 +8,10 @@ import {
   packStates,
   resolveAppliedOperator,
   type Signature,
+  type StepGraph,
   stepGraphOf,
 } from '@synod/state-space/internal';
-import { InputError, product, type TlaValue } from '@synod/tla';
+import { EvaluationError, InputError, product, type TlaValue } from '@synod/tla';
 import { isInstanceProperty, type ModelWithRefinements } from '../instance-refinement.js';
 import { violatedName } from '../violation-names.js';
 import { deadlocks, propertyViolations, violationsBeyondConstraints } from './cfg-violations.js';
@@ -91,9 +92,23 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
     ),
     expanded,
     broken: [...violations, ...beyond.filter((violation) => !violatedNames.has(violatedName(violation)))],
+    falseSomewhere: properties
+      .filter(({ initial }) => !holdsEverywhere(initial, explored))
+      .map(({ name }) => name),
     ...(options.instances && { instances: options.instances(engine, explored, paths) }),
     ...(engine.checkDeadlock && { deadlocks: deadlocks(explored, paths) }),
   };
+}
+
+/** A condition on the initial states need not be defined in the others. */
+function holdsEverywhere(holds: StatePredicate['holds'], { graph, states }: StepGraph): boolean {
+  try {
+    for (let state = 0; state < graph.size; state++) if (!holds(states.words(state), 0)) return false;
+    return true;
+  } catch (error) {
+    if (error instanceof EvaluationError) return false;
+    throw error;
+  }
 }
 
 /** Pairs each operator with all of its argument tuples. */

@@ -51,6 +51,8 @@ export interface CompiledResult extends SideResult {
   readonly expanded: number;
   /** Violations of the invariants and properties in the cfg file. */
   readonly broken: readonly (InvariantDivergence | PropertyDivergence)[];
+  /** The properties whose condition on the initial states is false in some reachable state. */
+  readonly falseSomewhere?: readonly string[];
   /** The first deadlock, if there is one. Absent if deadlock was not checked. */
   readonly deadlocks?: readonly InvariantDivergence[];
   /** What the exploration evaluated. It is part of the result so that a cached result needs no compilation. */
@@ -89,6 +91,6 @@ export interface EvaluatedChecks {
   readonly properties: readonly string[];
   /** The properties with a part that applies to whole behaviours, such as liveness. That part was not evaluated. */
   readonly temporal: readonly string[];
-  /** The properties that say something only about the initial states. */
+  /** The properties that say something only about the initial states, and are false in another. */
   readonly statePredicates?: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Checklist, Conclusion } from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, concludeRun } from '@synod/checklist/internal';
 import type { EngineOperator } from '@synod/compiler';
 import { syntaxWarnings, withSearchEngine } from '@synod/compiler/internal';
 import type { Specification, StateGraph, TransitionSystem, Vocabulary } from '@synod/spec';
@@ -8,11 +8,13 @@ import { type FileReference, openSpecification, pathOf } from '@synod/state-spac
 import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import {
+  asksForDeadlock,
   decideComparison,
   type EvaluatedResult,
   evaluateChecks,
   excepted,
   exploredChecklist,
+  graphComparison,
   notComparedConclusion,
 } from '../checklist.js';
 import { compareResults, compareWithTlc } from '../compare-with-tlc.js';
@@ -127,7 +129,9 @@ async function compare(
     conforms: _,
     ...compared
   } = compareResults(system, expected, transcribed, tlc && compiled);
-  const violations = tlc === undefined ? compiled.broken : (compiled.deadlocks ?? []);
+  const failsOnDeadlock = tlc !== undefined || asksForDeadlock(sides.spec.config);
+  const deadlocks = failsOnDeadlock ? (compiled.deadlocks ?? []) : [];
+  const violations = tlc === undefined ? [...compiled.broken, ...deadlocks] : deadlocks;
   // `openSpecification` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
   const withTlc =
     graph === undefined
@@ -141,10 +145,9 @@ async function compare(
     transcribed.operators.signatures,
     sides.startsAnywhere,
   );
-  for (const name of exported?.missing ?? []) {
-    checklist.add({ kind: 'operator', name });
-    checklist.remark({ kind: 'operator', name }, 'not-in-module');
-  }
+  if (compared.steps === 0 && !sides.startsAnywhere)
+    checklist.remark(graphComparison, 'no-steps', 'the model has no transitions');
+  for (const name of exported?.missing ?? []) checklist.remark({ kind: 'operator', name }, 'not-in-module');
   const omissions = common === undefined ? [] : listOmissions(sides, common, except);
   decideOmissions(checklist, omissions, except);
   return {
@@ -153,7 +156,7 @@ async function compare(
       [...divergences, ...violations, ...instanceViolations(compiled, transcribed)],
       sides.context,
     ),
-    conclusion: checklist.conclude(options),
+    conclusion: concludeRun(checklist, 'equivalence', options),
     omissions,
     tlc: withTlc,
     warnings: syntaxWarnings(sides.spec.modules),

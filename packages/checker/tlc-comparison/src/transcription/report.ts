@@ -48,12 +48,12 @@ export function createReport(name: string, file: string, result: ComparisonResul
   const { tlc, conclusion, omissions } = result;
   const { unchecked } = conclusion;
   const differences = [...tlcDifferences(tlc), ...result.differences];
-  const notCompared = unchecked
-    .filter(({ status }) => status === 'undecided')
-    .map((check) => {
-      const omission = omissions.find((other) => other.kind === check.kind && other.name === check.name);
-      return `${omission?.subject ?? describeCheck(check)}: ${check.reason}`;
-    });
+  const open = unchecked.filter(({ status }) => status === 'undecided');
+  const notCompared = open.flatMap((check) => {
+    if (check.waiver !== undefined) return uncheckedLines([check]);
+    const omission = omissions.find((other) => other.kind === check.kind && other.name === check.name);
+    return `${omission?.subject ?? describeCheck(check)}: ${check.reason}`;
+  });
   const notComparedLines = notCompared.map((message) => `  ${message}`);
   const compared = countsOf(result);
   const counts = `${countsText(compared)}${tlcText(tlc)}`;
@@ -65,7 +65,9 @@ export function createReport(name: string, file: string, result: ComparisonResul
     inconclusive: () => [
       `${name} in TypeScript matches ${file} (${counts}), but the comparison is incomplete:`,
       ...notComparedLines,
-      'Add the missing definitions to the TypeScript code, or list them in "except" to skip them.',
+      ...(open.some(({ waiver }) => waiver === undefined)
+        ? ['Add the missing definitions to the TypeScript code, or list them in "except" to skip them.']
+        : []),
     ],
     passed: () => [`${name} in TypeScript conforms to ${file}: ${counts}`],
   }[conclusion.verdict]();

@@ -45,7 +45,7 @@ export interface CoverageOptions
 
 export const addCoverage: CommandDefinition = defineCheckingCommand(
   `
-Measure how many of a specification's actions, transitions and states a set of traces covers. For the traces of a Raft library, list the situations that they reach. Exit codes: 0 all traces conform and all thresholds are met, 1 a trace diverges or coverage is below a threshold, 2 inconclusive or error.
+Measure how many of a specification's actions, transitions and states a set of traces covers. For the traces of a Raft library, list the situations that they reach. Exit codes: 0 all traces conform and all thresholds are met, 1 a trace diverges or violates an invariant or a safety property, or coverage is below a threshold, 2 inconclusive or error.
 [trace...]               trace files or directories, as for "synod validate"
 --map <file>             mapping file that converts log lines in another format to events
 --together               treat the files as the traces of a single run, such as one per process

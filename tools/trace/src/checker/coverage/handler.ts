@@ -100,6 +100,7 @@ export async function coverageCommand(
     actions,
     steps,
     states,
+    allow: options.allow,
     deny: options.deny,
   });
   const conclusion = withOverridden(measured, options);

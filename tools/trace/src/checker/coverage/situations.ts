@@ -39,6 +39,7 @@ export async function situationCoverage(
     perDirectory: options.perDirectory,
     maxFrontier,
     timeoutMs,
+    allow: options.allow,
     deny: options.deny,
     exclude: [out, options.junit].filter((file) => file !== undefined),
   };

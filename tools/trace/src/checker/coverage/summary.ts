@@ -16,7 +16,9 @@ function isRedundant({ verdict, fresh: newTransitions }: CoveredTrace): boolean 
 }
 
 /** Formats a summary such as `12 traces: 9 conform, 2 diverge, 1 inconclusive; 3 conforming traces add no coverage`. */
-export function tracesText(traces: readonly CoveredTrace[], countsTransitions: boolean = true): string {
+export function tracesText({ traces, unbounded, unchecked = [] }: CoverageReport): string {
+  const isOpen = unchecked.some(({ status, waiver }) => status === 'undecided' && waiver !== undefined);
+  const [one, many] = isOpen ? ['matches', 'match'] : ['conforms', 'conform'];
   const count = (verdict: CoveredTrace['verdict']): number =>
     traces.filter((trace) => trace.verdict === verdict).length;
   const [conforming, diverging, inconclusive] = [
@@ -24,10 +26,10 @@ export function tracesText(traces: readonly CoveredTrace[], countsTransitions: b
     count('diverges'),
     count('could not tell'),
   ];
-  const parts = [`${thousands(conforming)} ${conforming === 1 ? 'conforms' : 'conform'}`];
+  const parts = [`${thousands(conforming)} ${conforming === 1 ? one : many}`];
   if (diverging > 0) parts.push(`${thousands(diverging)} ${diverging === 1 ? 'diverges' : 'diverge'}`);
   if (inconclusive > 0) parts.push(`${thousands(inconclusive)} inconclusive`);
-  const redundant = countsTransitions ? traces.filter(isRedundant).length : 0;
+  const redundant = unbounded === undefined ? traces.filter(isRedundant).length : 0;
   const redundantNote =
     redundant === 0
       ? ''

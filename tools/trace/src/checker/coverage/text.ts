@@ -14,12 +14,7 @@ export function coverageText(rawReport: CoverageReport, showAll: boolean, colour
   if (uncovered.length > 0) parts.push(uncovered.join('\n'));
   if (report.byAction.length > 0 && report.unbounded === undefined) parts.push(actionTable(report, colours));
   if (report.missing.length > 0) parts.push(uncoveredPathsText(report.missing, showAll, colours));
-  parts.push(
-    [
-      tracesText(report.traces, report.unbounded === undefined),
-      ...uncheckedLines(report.unchecked ?? []),
-    ].join('\n'),
-  );
+  parts.push([tracesText(report), ...uncheckedLines(report.unchecked ?? [])].join('\n'));
   return parts.join('\n\n');
 }
 

@@ -20,7 +20,7 @@ const parseNames = (text: string, previous: readonly string[] = []): readonly st
 
 export const addDrive: CommandDefinition = defineCheckingCommand(
   `
-Test a program against a specification (model-based testing): the program must perform every enabled action and reject every disabled one. Exit codes: 0 the program conforms, 1 it diverges (a shrunk counterexample is printed), 2 inconclusive or error.
+Test a program against a specification (model-based testing): the program must perform every enabled action and reject every disabled one. Exit codes: 0 the program conforms, 1 it diverges or violates an invariant or a safety property (a shrunk counterexample is printed), 2 inconclusive or error.
 [command...]         the program and its arguments, after --; it reads JSON requests from standard input and responds to each, one per line
 --roles              test Synod's Paxos proposer, acceptor and learner instead of a program
 --restart            with --roles: crash and restart the nodes before each step
@@ -32,14 +32,13 @@ Test a program against a specification (model-based testing): the program must p
 --snapshot           request every step in every state of the program, even a hidden one; the program must respond to {"snapshot":true}
 --max-states <n>     with --snapshot: the maximum number of the program's states (by default, the search stops after a number of requests that suits the model)
 --replay <trace>     replay a counterexample from "synod explore --save-trace"; exit with 1 if the program reproduces it, 0 if it rejects a step, 2 otherwise
---strict             fail if the program omits a part of its state, or responds with an error to a step that no state enables
---hidden-variables <names>  comma-separated variables that the program lacks, such as history variables; --strict does not require them
+--hidden-variables <paths>  what the program lacks, separated by commas: variables, or parts such as 'node[*].sent'; it must report everything else
 --no-refusals        do not test that disabled actions are rejected
 --no-shrink          do not shrink the counterexample
 --timeout <seconds>  timeout for each response (default: 10)
 --json               print the result as JSON
 --junit <file>       write a JUnit XML report to this file
-synod drive --spec synod/Tickets.tla --strict -- ./your-program
+synod drive --spec synod/Tickets.tla -- ./your-program
 synod drive --model MCPaxosTiny --roles --restart`,
   async ({ project, color }, command: string[], options: Omit<DriveCommandOptions, 'color'>) =>
     (await import('./handler.js')).driveCommand(project, command, { ...options, color }),
@@ -74,7 +73,6 @@ export interface DriveCommandOptions extends RemarkOptions, OverriddenOption, Sp
   readonly replay?: string;
   /** Whether to test that disabled actions are rejected. */
   readonly refusals: boolean;
-  readonly strict?: boolean;
   readonly hiddenVariables?: readonly string[];
   readonly shrink: boolean;
   /** Response timeout, in seconds. */

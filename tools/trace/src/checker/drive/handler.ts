@@ -94,7 +94,7 @@ async function run(
   model: Model,
   implementation: Implementation,
   selection: BehaviourSelection,
-  { refusals, shrink, strict = false, hiddenVariables, snapshot, maxStates, deny }: DriveCommandOptions,
+  { refusals, shrink, hiddenVariables, snapshot, maxStates, allow, deny }: DriveCommandOptions,
   progress: Progress,
 ): Promise<DriveResult> {
   const { adapter } = implementation;
@@ -102,8 +102,8 @@ async function run(
   const options: DriveOptions = {
     refusals,
     shrink,
-    strict,
     hiddenVariables,
+    allow,
     deny,
     onProgress: (counts) => progress(`behaviour ${counts.behaviours}${total}, ${counts.steps} steps`),
     onFailure: (message) => progress(`shrinking: ${message}`),
@@ -127,8 +127,6 @@ function assertValidOptions(command: readonly string[], options: DriveCommandOpt
     rejectOptions(
       '--cover, --max-length, --random, --no-refusals and --no-shrink cannot be used with --replay',
     );
-  if (options.replay !== undefined && options.strict === true)
-    rejectOptions('--strict cannot be used with --replay');
   if (options.replay !== undefined && options.hiddenVariables !== undefined)
     rejectOptions('--hidden-variables cannot be used with --replay');
   if (random !== undefined && (cover ?? maxLength) !== undefined)

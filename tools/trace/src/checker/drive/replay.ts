@@ -1,4 +1,4 @@
-import { type Conclusion, settle, uncheckedLines } from '@synod/checklist/internal';
+import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import {
   graphBytes,
   type ReplayReport,
@@ -31,11 +31,12 @@ export async function replayCommand(
   const trace = await readExecution({ chunks: graphBytes(file), file });
   const model = await openFromOptions(openProject, options);
   const implementation = await openImplementation(openProject, command, options);
-  const replayed = await replayCounterexample(model, implementation.adapter, trace).finally(() =>
+  const replayed = await replayCounterexample(model, implementation.adapter, trace, options).finally(() =>
     implementation.close(),
   );
-  const conclusion = withOverridden(settle(replayed.conclusion, options), options);
-  const report = { ...replayed.report, unchecked: conclusion.unchecked };
+  const conclusion = withOverridden(replayed.conclusion, options);
+  const outcome = conclusion.verdict === 'inconclusive' ? 'inconclusive' : replayed.report.outcome;
+  const report = { ...replayed.report, outcome, unchecked: conclusion.unchecked };
   for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
   const printable = escapeInvisible({ file, ...report });
   const text =

@@ -6,6 +6,7 @@ import {
   type Model,
   traceTexts,
 } from '@synod/conformance';
+import { Safety } from '@synod/conformance/internal';
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
@@ -20,7 +21,7 @@ import { generatedText, statisticsJson, toStatistics } from './report.js';
 /**
  * `synod generate`: generates behaviours that together cover a state graph, and writes them as traces.
  *
- * @returns the exit code
+ * @returns the exit code: 1 if a behaviour violates an invariant or a safety property
  * @throws InputError if there is no state graph, or the output directory cannot be written
  */
 export async function generateCommand(
@@ -37,7 +38,16 @@ export async function generateCommand(
     for (const warning of source.warnings) console.error(`synod: warning: ${source.name}: ${warning}`);
     progress('generating behaviours');
     const generated = generateForModel(source, { cover, maxLength });
-    const statistics = toStatistics(source, generated, options);
+    const safety = new Safety(source.space);
+    const violation = firstViolation(safety, generated);
+    if (violation !== undefined) {
+      progress.done();
+      console.error(
+        `synod: ${source.name}: ${violation}. A test would require that bug, so none was generated`,
+      );
+      return 1;
+    }
+    const statistics = toStatistics(source, safety, generated, options);
     if (out !== undefined) {
       const { spec, space } = source;
       const formatTrace = traceTexts(space, { spec, model: options.model, observe: options.observe });
@@ -58,6 +68,21 @@ export async function generateCommand(
   } finally {
     progress.done();
   }
+}
+
+function firstViolation(safety: Safety, { behaviours }: GeneratedSuite): string | undefined {
+  for (const { start, steps } of behaviours) {
+    let visit = safety.start([start]);
+    const labels: string[] = [];
+    for (const { label, to } of steps) {
+      if (visit.violation !== undefined) break;
+      visit = safety.after(visit, label, [to]);
+      labels.push(label.key);
+    }
+    if (visit.violation !== undefined)
+      return `${visit.violation} ${labels.length === 0 ? 'in the initial state' : `after ${labels.join(', ')}`}`;
+  }
+  return undefined;
 }
 
 /** A trace header needs a module name. A TLC state graph dump has none, so the dump's file name is used instead. */

@@ -1,7 +1,7 @@
 import { type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import type { GeneratedSuite, Model, SpaceBehaviour, UncoveredGoal } from '@synod/conformance';
 import type { CoverageCriterion } from '@synod/conformance/internal';
-import { drivePolicy, modelChecklist, waiveExcludedSteps } from '@synod/conformance/internal';
+import { drivePolicy, modelChecklist, type Safety, waiveExcludedSteps } from '@synod/conformance/internal';
 import { waiveDroppedGuards } from '@synod/state-space/internal';
 import { counted, thousands } from '@synod/tla/internal';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
@@ -137,26 +137,27 @@ export interface GenerationStatistics {
   readonly unchecked?: readonly Unchecked[];
 }
 
-/** Generating tests gives no verdict, so the checks of the cfg file are beside the point. */
-function uncheckedOf(model: Model): readonly Unchecked[] {
+/** Generating tests gives no verdict, so the checks that only a search can make are beside the point. */
+function uncheckedOf(model: Model, safety: Safety): readonly Unchecked[] {
   const checklist = modelChecklist(model, drivePolicy);
+  safety.decide(checklist);
   waiveExcludedSteps(checklist, model.space);
   waiveDroppedGuards(checklist, model.space, 'innermost');
   return checklist
     .conclude()
-    .unchecked.filter(
-      ({ kind, waiver }) =>
-        waiver === 'option' || ['assumption', 'translation', 'transitions'].includes(kind),
-    );
+    .unchecked.filter(({ kind, status }) => status === 'undecided' || !unrelated.has(kind));
 }
+
+const unrelated = new Set(['property', 'deadlock', 'postcondition', 'reachability']);
 
 export function toStatistics(
   model: Model,
+  safety: Safety,
   { behaviours, events, total, covered, bound, uncovered }: GeneratedSuite,
   { cover, maxLength, out }: GenerateCommandOptions,
 ): GenerationStatistics {
   const { name, spec } = model;
-  const unchecked = uncheckedOf(model);
+  const unchecked = uncheckedOf(model, safety);
   return {
     against: name,
     spec,
