@@ -9,7 +9,7 @@ import { checkLoadedModel, type LoadedRun } from './run.js';
 import { withUnlistedChecks } from './verdict.js';
 
 /**
- * Model-checks a TLA+ specification against its cfg file, as `synod explore` does. It explores all reachable states, and checks
+ * Model-checks a TLA+ specification against its cfg file, with the verdict of `synod check`. It explores all reachable states, and checks
  * assumptions, invariants, deadlock, action properties and refinement, liveness under the specification's fairness, and postconditions.
  *
  * A PlusCal algorithm whose translation is missing or stale is translated in memory, which needs Java and an installed TLC.

@@ -1,13 +1,21 @@
 // Decides each check on the checklist from the evidence that the phases left.
 import {
+  allowanceFor,
+  allowancesOf,
   type Checklist,
   type Conclusion,
   type Evidence,
   type Check as ListedCheck,
   type Remark,
   reasonFor,
+  settle,
 } from '@synod/checklist/internal';
-import { checklistFor, innermostConjuncts, isPureLiveness } from '@synod/compiler/internal';
+import {
+  checklistFor,
+  innermostConjuncts,
+  isPureLiveness,
+  terminationOption,
+} from '@synod/compiler/internal';
 import { conditionsResult } from './conditions.js';
 import { doubtsAbout } from './doubts.js';
 import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
@@ -32,6 +40,8 @@ type Outcome =
 /** Every state can be expanded without an evaluation error or a failed `Assert`, whatever the cfg file lists. */
 const stateSpace: ListedCheck = { kind: 'search', name: 'the state space' };
 
+const theLog: ListedCheck = { kind: 'trace', name: 'the log' };
+
 const violated: Outcome = { status: 'violated' };
 const undecided = (reason: string): Incomplete => ({ status: 'undecided', reason });
 const partial = (reason: string): Incomplete => ({ status: 'partial', reason });
@@ -43,7 +53,7 @@ const notRun = undecided('the checker did not run it');
  * @param isStopped whether the run has no time left to evaluate the ASSUMEs of instances. It cannot pass then.
  */
 export function listChecks(
-  { source: { modules, root, config }, options: { until, alwaysPossible, conditions } }: Request,
+  { source: { modules, root, config }, options: { until, check, alwaysPossible, conditions } }: Request,
   assumptions: readonly { readonly name: string }[],
   isStopped: boolean,
 ): Checklist {
@@ -51,6 +61,8 @@ export function listChecks(
     { modules, root: isStopped ? undefined : root, config, assumptions },
     explorePolicy,
   );
+  if (!isStopped && until === undefined && check?.properties !== false)
+    checklist.addUnchecked(terminationOption(modules, root, config));
   if (alwaysPossible !== undefined) checklist.add({ kind: 'always-possible', name: alwaysPossible.name });
   checklist.add(until === undefined ? stateSpace : { kind: 'reachability', name: until });
   if (conditions === true) checklist.add({ kind: 'comparison', name: 'the conditions of the actions' });
@@ -70,7 +82,10 @@ export function decideChecks(
     checklist.fail(stateSpace);
   }
   if (results.liveness?.isConstrained === true) waiveUnfairPrefixes(checklist, job);
-  if (violation === undefined) waiveUnmatchedRecords(checklist, results);
+  if (violation?.kind === 'unmatched') {
+    checklist.add(theLog);
+    checklist.fail(theLog);
+  } else if (violation === undefined) listUnmatchedRecords(checklist, results);
   const isInterrupted = results.outcome.type === 'cancelled' && job.options.signal?.aborted === true;
   const doubts = doubtsAbout(job, results);
   const decide = (check: ListedCheck): Outcome => {
@@ -80,7 +95,11 @@ export function decideChecks(
       ? { ...partial(doubt.reason), waiver: doubt.waiver }
       : outcome;
   };
-  return record(checklist, job, decide, isInterrupted, doubts);
+  const { search } = results;
+  const { check, simulate, until } = job.options;
+  const isNarrowed = (simulate ?? until ?? search.left ?? search.externalEngine) !== undefined;
+  const isWhole = !isNarrowed && check?.invariants !== false && check?.properties !== false;
+  return record(checklist, job, decide, { isInterrupted, isWhole, doubts });
 }
 
 /**
@@ -95,7 +114,6 @@ function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job):
       kind: 'transitions',
       name: `the behaviours that leave the constraints, for property ${name}`,
     } as const;
-    checklist.add(check);
     checklist.remark(
       check,
       'constraint',
@@ -105,29 +123,37 @@ function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job):
 }
 
 /** A trace specification that gets stuck satisfies its invariants, whatever the rest of the log says. */
-function waiveUnmatchedRecords(checklist: Checklist, { logs }: PhaseResults): void {
-  if (logs?.records.total === 0) {
-    const empty = { kind: 'trace', name: 'the log' } as const;
-    checklist.add(empty);
-    checklist.remark(empty, 'unmatched-records', 'it has no records: check its file, and any filter on it');
-  }
-  if (logs?.mismatch === undefined) return;
-  const { log, index, file, line } = logs.mismatch.record;
-  const check = { kind: 'trace', name: `the records from ${log}[${index}] on` } as const;
-  const place = file === undefined ? 'that record' : `${file}:${line}`;
-  const [cause] = innermostConjuncts(logs.mismatch.conjuncts);
-  const why = cause === undefined ? '' : ` (false: ${cause.text} at ${cause.place.file}:${cause.place.line})`;
-  checklist.add(check);
-  checklist.remark(
-    check,
-    'unmatched-records',
-    `no step matches ${place}${why}, and ${reasonFor('unmatched-records')}`,
-  );
+export function unmatchedRecord(
+  { allowed }: Checklist,
+  { options: { allow = [], deny } }: Job,
+  { logs, outcome }: PhaseResults,
+): Violation | undefined {
+  if (logs?.mismatch === undefined || outcome.type !== 'complete') return undefined;
+  const allowance = allowanceFor(theLog, 'unmatched-records', { allow: [...allowed, ...allow], deny });
+  const { log, index } = logs.mismatch.record;
+  return allowance === undefined ? { kind: 'unmatched', name: `${log}[${index}]` } : undefined;
+}
+
+/** Lists a log that is empty, or whose unmatched record is allowed or could not be found. */
+function listUnmatchedRecords(checklist: Checklist, { logs, outcome, search }: PhaseResults): void {
+  if (logs === undefined) return;
+  const { matched, total } = logs.records;
+  const remark = (reason: string): void => checklist.remark(theLog, 'unmatched-records', reason);
+  if (total === 0) remark('it has no records: check its file, and any filter on it');
+  else if (logs.mismatch !== undefined) {
+    const { log, index, file, line } = logs.mismatch.record;
+    const place = file === undefined ? '' : ` at ${file}:${line}`;
+    const [cause] = innermostConjuncts(logs.mismatch.conjuncts);
+    const why =
+      cause === undefined ? '' : ` (false: ${cause.text} at ${cause.place.file}:${cause.place.line})`;
+    remark(`no step matches ${log}[${index}]${place}${why}`);
+  } else if (matched < total && outcome.type === 'complete' && (search.left ?? 0) === 0)
+    remark(`only ${matched} of its ${total} records were seen to match`);
 }
 
 /** Decides the checks when the search never started. */
 export function decideWithoutSearch(request: Request, reason: string): Decision {
-  return record(listChecks(request, [], true), request, () => undecided(reason), false);
+  return record(listChecks(request, [], true), request, () => undecided(reason), {});
 }
 
 const publicKinds: Readonly<Record<Check['kind'], true>> = {
@@ -143,12 +169,18 @@ function isPublic(check: ListedCheck): check is Check {
   return Object.hasOwn(publicKinds, check.kind);
 }
 
+interface Findings {
+  readonly isInterrupted?: boolean;
+  /** Whether the run has looked for every doubt that the cfg file may allow. */
+  readonly isWhole?: boolean;
+  readonly doubts?: readonly Doubt[];
+}
+
 function record(
   checklist: Checklist,
   request: Request,
   decide: (check: ListedCheck) => Outcome,
-  isInterrupted: boolean,
-  doubts: readonly Doubt[] = [],
+  { isInterrupted = false, isWhole = false, doubts = [] }: Findings,
 ): Decision {
   const incomplete: IncompleteCheck[] = [];
   for (const check of checklist.pending()) {
@@ -163,11 +195,13 @@ function record(
       if (isPublic(check)) incomplete.push({ ...check, status, reason });
     }
   }
-  for (const doubt of doubts) {
-    checklist.add(doubt);
-    checklist.remark(doubt, doubt.waiver, doubt.reason);
-  }
-  const conclusion = checklist.conclude({ isInterrupted, deny: request.options.deny });
+  for (const doubt of doubts) checklist.remark(doubt, doubt.waiver, doubt.reason);
+  const { allow = [], deny } = request.options;
+  const judged = [
+    ...(request.host.sharesAllowances === true ? [] : allow),
+    ...(isWhole ? allowancesOf('model', checklist.allowed) : []),
+  ];
+  const conclusion = settle(checklist.conclude({ isInterrupted, allow, deny }), { allow, deny }, judged);
   const unchecked = ['partial', 'undecided', 'skipped'].flatMap((status) =>
     incomplete.filter((check) => check.status === status),
   );
@@ -237,8 +271,7 @@ function inAllStates(job: Job, results: PhaseResults): Outcome {
   const { ending, distinct, left = 0 } = results.search;
   if (ending.type === 'assumption') return partial('an assumption is false');
   const noStates = noStatesReason(job, results);
-  if (noStates !== undefined)
-    return ending.type === 'walked' ? partial(noStates) : { ...partial(noStates), waiver: 'no-states' };
+  if (noStates !== undefined) return { ...partial(noStates), waiver: 'no-states' };
   if (ending.type === 'walked') return { ...partial(reasonFor('simulation')), waiver: 'simulation' };
   if (ending.type !== 'complete') return partial('not all states were explored');
   if (left > 0) return { ...partial(reasonFor('exit')), waiver: 'exit' };
@@ -325,7 +358,7 @@ function conditionsOutcome(job: Job, results: PhaseResults): Outcome {
 function goalOutcome(job: Job, results: PhaseResults): Outcome {
   const { ending, left = 0 } = results.search;
   if (ending.type === 'reached') return { status: 'passed', examined: ending.path.length };
-  if (ending.type === 'complete' && left === 0) return violated;
+  if (ending.type === 'complete' && left === 0 && noStatesReason(job, results) === undefined) return violated;
   const outcome = inAllStates(job, results);
   return 'reason' in outcome ? partial(outcome.reason) : notRun;
 }

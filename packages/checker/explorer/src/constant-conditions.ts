@@ -1,15 +1,20 @@
 // Lists the checks that hold because a condition in them never changes its value.
-import { describeFormula, type Probe, tautologies } from '@synod/compiler/internal';
+import { decisiveSelfComparison, describeFormula, type Probe, tautologies } from '@synod/compiler/internal';
 import type { Job } from './job.js';
 import type { Doubt } from './phases.js';
 
-export function trueByForm({ model }: Job): readonly Doubt[] {
-  return tautologies(model.lowered).map(({ check: { kind, name }, root }) => ({
-    kind,
-    name,
-    waiver: 'cannot-fail',
+export function trueByForm({ model: { lowered } }: Job): readonly Doubt[] {
+  const evident = tautologies(lowered).map(({ check, root }) => ({
+    ...check,
     reason: `it cannot fail, because ${describeFormula(root.op === 'call' ? root.definition.body : root)} is true whatever the state`,
   }));
+  const selfComparing = lowered.invariants.flatMap(({ name, body }) => {
+    const comparison = decisiveSelfComparison(body, lowered.lowering);
+    if (comparison === undefined) return [];
+    const reason = `it is true in every state, reachable or not, because ${describeFormula(comparison)} compares a value with itself`;
+    return [{ kind: 'invariant', name, reason } as const];
+  });
+  return [...evident, ...selfComparing].map((check) => ({ ...check, waiver: 'cannot-fail' }));
 }
 
 /**

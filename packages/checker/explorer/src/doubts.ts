@@ -4,7 +4,7 @@ import {
   asymmetricConstant,
   describeFormula,
   hiddenVariable,
-  isSkipWarning,
+  misplacedInvariant,
   type Probe,
   sampledChoice,
 } from '@synod/compiler/internal';
@@ -13,7 +13,6 @@ import { conditionsResult } from './conditions.js';
 import { constantConditions, hasOwnWaiver, trueByForm, withCause } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
 import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
-import { neverFalseInvariants } from './never-false.js';
 import type { Doubt, PhaseResults } from './phases.js';
 
 /** Empty for a run that failed or was stopped, which claims nothing. */
@@ -22,37 +21,34 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
   if ((outcome.type !== 'complete' && outcome.type !== 'walked') || search.distinct === 0) return [];
   // What random walks do not reach may still be reachable, and they apply no reduction.
   const isExhaustive = outcome.type === 'complete' && (search.left ?? 0) === 0;
-  const doubts = [
-    ...statePredicates(job),
+  return [
+    ...statePredicates(job, results),
     ...trueByForm(job),
     ...job.probes.filter((probe) => isConstantMapping(probe, job)).map((probe) => withoutWitness(probe, '')),
-    ...(isExhaustive ? [...missingWitnesses(job, results), ...unsoundReductions(job)] : []),
+    ...(isExhaustive
+      ? [...missingWitnesses(job, results), ...unsoundReductions(job), ...randomChoice(job)]
+      : []),
     ...deadActions(job, search),
     ...((search.left ?? 0) === 0 ? actionsOutsideNext(job) : []),
     ...falseTheorems(job, search),
-    ...(search.warnings ?? []).filter(isSkipWarning).slice(0, 1).map(skippedEvaluation),
     ...untestedConditions(job, results),
     ...(results.doubts ?? []),
   ];
-  // Earlier releases do not list it in these modes, and an upgrade must not fail a job that denies it.
-  if (!isExhaustive || results.logs !== undefined || search.externalEngine !== undefined) return doubts;
-  return [...doubts, ...neverFalseInvariants(job, doubts)];
 }
 
-function skippedEvaluation(reason: string): Doubt {
-  return {
-    kind: 'search',
-    name: 'the evaluation errors of action properties',
-    waiver: 'skipped-evaluation',
-    reason,
-  };
-}
-
-function statePredicates({ model: { lowered } }: Job): readonly Doubt[] {
-  return lowered.properties.flatMap(({ name, initial: [predicate], always, steps, temporal }) => {
-    if (predicate === undefined || always.length + steps.length + temporal.length > 0) return [];
-    if (lowered.lowering.facts.isConstant(predicate)) return [];
-    const reason = `${describeFormula(predicate)} is a state predicate, so it was checked only in the initial states; list it under INVARIANT, or write []${name}`;
+/** A state predicate under PROPERTY passes if it holds in all states too, because either meaning is then true. */
+function statePredicates(
+  { model: { lowered }, source, probes }: Job,
+  { search }: PhaseResults,
+): readonly Doubt[] {
+  return lowered.properties.flatMap((property): readonly Doubt[] => {
+    const predicate = misplacedInvariant(property, lowered, source);
+    const { name } = property;
+    const probe = probes.find(({ role, check }) => role === 'state predicate' && check.name === name);
+    const failsLater = probe && search.witnessed?.has(probe.name);
+    if (predicate === undefined || failsLater === false) return [];
+    const later = failsLater === true ? ', and the property does not hold in a later one' : '';
+    const reason = `${describeFormula(predicate)} is a state predicate, so it was checked only in the initial states${later}; list it under INVARIANT, or write []${name}`;
     return [{ kind: 'property', name, waiver: 'initial-states-only', reason }];
   });
 }
@@ -75,7 +71,8 @@ function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonl
   for (const probe of job.probes) {
     const { name, role, check, parent } = probe;
     const isTemporal = probe.temporal.length > 0;
-    if (role === 'guard' || hasWitness(name) || isConstantMapping(probe, job)) continue;
+    if (role === 'guard' || role === 'state predicate' || hasWitness(name) || isConstantMapping(probe, job))
+      continue;
     if (isTemporal && (!held.includes(check.name) || fair?.unsatisfiable !== undefined)) continue;
     if ((isTemporal ? fair : search.witnessed) === undefined) {
       if (hasOwnWaiver(probe) || probe.isDecisive === true) unknown.add(check.name);
@@ -154,14 +151,18 @@ export function unsoundReductions({ model: { lowered }, config, deadline }: Job)
       'hidden-variable',
       `they may differ in ${describeFormula(hidden)}, on which a check or a step depends; add ${lowered.variables[hidden.index]} to the view, or make sure that the difference cannot matter`,
     );
-  const choice = sampledChoice(lowered);
-  if (choice !== undefined)
-    add(
-      'the other outcomes of a random choice',
-      'random-choice',
-      `${describeFormula(choice)} tries only one; use a quantifier to try them all`,
-    );
   return doubts;
+}
+
+/** A simulation, like a random constant, samples on purpose. */
+function randomChoice({ model, options }: Job): readonly Doubt[] {
+  const sampled = sampledChoice(model.lowered);
+  if (sampled === undefined) return [];
+  const isDoubt = sampled.isInStep && options.simulate === undefined;
+  const remedy = isDoubt ? '; use a quantifier to try them all' : '';
+  const reason = `${describeFormula(sampled.choice)} tries only one${remedy}`;
+  const name = 'the other outcomes of a random choice';
+  return [{ kind: 'search', name, waiver: isDoubt ? 'random-choice' : 'simulation', reason }];
 }
 
 function untestedConditions(job: Job, { judgements }: PhaseResults): readonly Doubt[] {

@@ -13,7 +13,7 @@ export type { Host, OptionName } from './options.js';
 export { type PhaseResults, type Phases, runPhases } from './phases.js';
 export { explorePolicy } from './policy.js';
 export { possibilityOf } from './possibilities.js';
-export { checkLoadedModel, type LoadedRun, strictVerdict } from './run.js';
+export { checkLoadedModel, type LoadedRun } from './run.js';
 export { analyzeValence, type ValenceOutcome, type ValenceReport } from './valence/analyze.js';
 export type { BallotBound } from './valence/ballot-bound.js';
 export type { CriticalState } from './valence/critical-state.js';

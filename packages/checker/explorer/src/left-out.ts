@@ -42,13 +42,13 @@ export function actionsOutsideNext({ model, source: { config } }: Job): readonly
   }));
 }
 
-/** The cfg file may omit an invariant because it is too slow. */
-const maxTheoremMs = 1000;
+/** The cfg file may omit an invariant because it is too slow. This is about a second. */
+const maxTheoremWork = 2e9;
 
 export function falseTheorems({ claims, model, config }: Job, { sample }: Search): readonly Doubt[] {
-  const deadline = performance.now() + maxTheoremMs;
+  const budget = maxTheoremWork / claims.length;
   return claims
-    .filter((claim) => sample !== undefined && isFalseInSome(claim, sample, model.lowered, deadline))
+    .filter((claim) => sample !== undefined && isFalseInSome(claim, sample, model.lowered, budget))
     .map((claim) => ({
       kind: 'theorem',
       name: `${config.specification} => []${claim.span.text}`,

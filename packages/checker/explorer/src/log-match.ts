@@ -49,7 +49,7 @@ export function matchLogs(job: Job, results: PhaseResults): LogMatch | undefined
   const records = { matched, total };
   if (role === 'all-stuck') {
     // The states that were found first have taken the fewest silent steps.
-    return highest && { records, mismatch: findMismatch(logs, highest.toReversed(), attempt) };
+    return { records, mismatch: highest && findMismatch(logs, highest.toReversed(), attempt) };
   }
   if (role === 'last-stuck') {
     const mismatch = findMismatch(logs, [{ ...last, path: () => path }], attempt);

@@ -11,7 +11,7 @@ export interface CheckModelOptions extends RemarkOptions, SpecificationOptions {
   readonly libraries?: readonly (string | URL)[] | undefined;
   /**
    * Set a field to false to skip the cfg file's invariants or properties. Skipping both also skips the deadlock check and
-   * postconditions. If a check is skipped, the best possible result is `inconclusive` with the reason `skipped`.
+   * postconditions. The verdict is then about the other checks, and `unchecked` lists the skipped ones.
    */
   readonly check?:
     | { readonly invariants?: boolean | undefined; readonly properties?: boolean | undefined }
@@ -64,7 +64,7 @@ export interface CheckModelOptions extends RemarkOptions, SpecificationOptions {
   /** Reports in `coverage` how many steps each action took. */
   readonly coverage?: boolean | undefined;
   /**
-   * Reports in `conditions` each condition of the actions that this model does not test, and lists it under the waiver
+   * Reports in `conditions` each condition of the actions that this model does not test, and lists it under the warning
    * `untested-condition`. It requires a breadth-first search of all states.
    */
   readonly conditions?: boolean | undefined;
@@ -85,14 +85,13 @@ export interface CheckModelOptions extends RemarkOptions, SpecificationOptions {
   readonly until?: string | undefined;
   /**
    * Takes random walks instead of exploring all states: by default 1,000 `walks` of `depth` 100, with `seed` 0. A simulation can find
-   * violations in a model that is too large to explore. If it finds none, the verdict is `inconclusive`, unless it has a `durationMs`.
+   * violations in a model that is too large to explore. If it finds none, the verdict is `holds`, and `unchecked` lists the checks as `partial`.
    */
   readonly simulate?:
     | {
         /**
          * Takes guided walks on all `workers` for this long, or until there have been `walks` of them, beside an
-         * exhaustive search. If that explores every state, its result ends the run. Otherwise, if nothing finds a
-         * violation, the verdict is `holds`, and `unchecked` lists the checks as `partial`.
+         * exhaustive search. If that explores every state, its result ends the run.
          */
         readonly durationMs?: number | undefined;
         readonly walks?: number | undefined;
@@ -135,7 +134,7 @@ export type OptionName =
   | 'until'
   | 'workers';
 
-/** Hooks that adapt a check to its caller: the library API or the CLI. They cannot affect the verdict. */
+/** Hooks that adapt a check to its caller: the library API or the CLI. */
 export interface Host {
   /** The name of an option in messages: `maxStates` or `--limit`. */
   readonly optionName: (option: OptionName) => string;
@@ -143,6 +142,8 @@ export interface Host {
   readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;
   /** Allows downloading TLC if a PlusCal algorithm must be translated, and receives the status messages. */
   readonly onDownload?: (text: string) => void;
+  /** Whether other runs get the same option `allow`, so that only the caller can tell which allowances are unneeded. */
+  readonly sharesAllowances?: boolean;
 }
 
 /** The shared kind `boolean` accepts null, which would silently select the default here. */

@@ -16,5 +16,5 @@ export const explorePolicy: Policy = {
   symmetry: 'apply',
   view: 'apply',
   alias: 'apply',
-  periodic: { remark: 'not-applied' },
+  periodic: 'ignore',
 };

@@ -6,8 +6,8 @@ import type { Trace } from './trace.js';
 export type CheckResult = HoldsResult | ViolatedResult | InconclusiveResult;
 
 /**
- * All reachable states were explored and every check passed. With the `until` option, it means only that a target state is reachable,
- * and with `simulate.durationMs`, unless `stats.simulation.search.end` is `verdict`, only that no violation was found.
+ * No check failed, and none is in doubt. If a simulation, an option or `TLCSet("exit", TRUE)` narrowed the run, `unchecked` lists what
+ * it left out. With the `until` option, it means only that a target state is reachable.
  */
 export interface HoldsResult extends ResultDetails {
   readonly verdict: 'holds';
@@ -46,14 +46,12 @@ export interface InconclusiveResult extends ResultDetails {
  *
  * - `error`: an expression could not be evaluated, such as a function applied outside its domain.
  * - `aborted`, `timeout`, `max-states`, `memory`: the signal, `timeoutMs`, `maxStates` or a lack of memory stopped the search.
- * - `undecided`: the search ended, but a temporal property, a postcondition or `alwaysPossible` could not be decided, for example
- *   because a limit or the signal stopped that later phase. It is also the reason if a PlusCal translation is out of date.
  * - `no-initial-state`: the model has no states, so nothing was checked. The initial predicate is unsatisfiable, `CONSTRAINT` excludes
  *   every initial state, or a check that needs states was requested for a module without variables.
- * - `simulated`: random walks found no violation.
- * - `exit`: the specification stopped the search with `TLCSet("exit", TRUE)`, and unexplored states remain.
- * - `skipped`: every enabled check passed, but the `check` option disabled others that the cfg file lists, or a temporal
- *   property was not tested, because the model has no fair behaviour or a constraint excludes its steps.
+ * - `simulated`, `exit`: with `until`, the random walks ended, or `TLCSet("exit", TRUE)` stopped the search, before the goal was reached.
+ * - `undecided`: the search ended, but a temporal property, a postcondition or `alwaysPossible` could not be decided, for example
+ *   because a limit or the signal stopped that later phase. It is also the reason for a doubt that is not allowed, a
+ *   denied warning, and a PlusCal translation that is out of date.
  */
 export type InconclusiveReason =
   | 'error'
@@ -64,8 +62,7 @@ export type InconclusiveReason =
   | 'undecided'
   | 'no-initial-state'
   | 'simulated'
-  | 'exit'
-  | 'skipped';
+  | 'exit';
 
 /** The check that failed. `name` is the name of its definition. */
 export type Violation =
@@ -88,6 +85,8 @@ export type Violation =
     }
   /** A `POSTCONDITION` is false. */
   | { readonly kind: 'postcondition'; readonly name: string }
+  /** No behaviour of a trace specification matches this record, such as `Log[3]`. `counterexample.unmatched` describes it. */
+  | { readonly kind: 'unmatched'; readonly name: string }
   /** With `alwaysPossible`: the goal is unreachable from the last state. */
   | { readonly kind: 'dead-end'; readonly name: string }
   /**
@@ -109,7 +108,7 @@ export interface ResultDetails {
   readonly passed: readonly Check[];
   /** The checks that were not run, or not completed. */
   readonly unchecked: readonly IncompleteCheck[];
-  /** Likely mistakes in the specification or the cfg file, and caveats about the result, such as a premise that is never true. */
+  /** Likely mistakes in the specification or the cfg file, and the run's doubts, warnings and limits of scope. */
   readonly warnings: readonly string[];
   /** The cfg sections that have no effect here, such as `_PERIODIC`. */
   readonly ignored: readonly string[];

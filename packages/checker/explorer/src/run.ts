@@ -29,12 +29,6 @@ export interface LoadedRun {
     | undefined;
 }
 
-/** The verdict for a display: a run that passes only by a waiver such as `no-states` is shown as inconclusive. */
-export function strictVerdict({ conclusion, result }: LoadedRun): Conclusion['verdict'] {
-  const isInDoubt = result.verdict !== 'holds' || result.unchecked.some(({ status }) => status === 'partial');
-  return conclusion.verdict === 'passed' && isInDoubt ? 'inconclusive' : conclusion.verdict;
-}
-
 /** Concludes a run from the evidence so far, as if it had just been stopped. */
 export type Snapshot = (cause: StopCause) => Promise<LoadedRun>;
 

@@ -3,7 +3,6 @@ import {
   type Checklist,
   type Conclusion,
   describeCheck,
-  type Remark,
   type Unchecked,
   uncheckedLines,
 } from '@synod/checklist/internal';
@@ -11,7 +10,7 @@ import { formatError } from '@synod/tla';
 import { thousands } from '@synod/tla/internal';
 import { actionCoverage } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
-import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
+import { type Decision, decideChecks, decideWithoutSearch, unmatchedRecord } from './checks.js';
 import { conditionsResult } from './conditions.js';
 import { type Job, type Request, searchRestrictions, symmetryName } from './job.js';
 import { deadActions } from './left-out.js';
@@ -31,7 +30,7 @@ export interface Concluded {
 
 /** Concludes the checklist and builds the result, including its traces. */
 export async function toResult(checklist: Checklist, job: Job, results: PhaseResults): Promise<Concluded> {
-  const violation = violationOf(job, results);
+  const violation = violationOf(job, results) ?? unmatchedRecord(checklist, job, results);
   const decision = decideChecks(checklist, job, results, violation);
   return { conclusion: decision.conclusion, result: await resultOf(job, results, decision, violation) };
 }
@@ -55,15 +54,9 @@ async function resultOf(
       ...details,
     };
   }
-  if (holds(job, decision.conclusion)) {
-    if (outcome.type !== 'reached') {
-      const extent =
-        search.timed === undefined || outcome.type === 'complete'
-          ? `${thousands(search.distinct)} states`
-          : `${thousands(search.timed.steps)} steps of random walks, which are not exhaustive`;
-      const message = withModelName(`no violation in ${extent}`);
-      return { verdict: 'holds', message, ...details };
-    }
+  if (decision.conclusion.verdict === 'passed') {
+    if (outcome.type !== 'reached')
+      return { verdict: 'holds', message: withModelName(`no violation in ${extentOf(results)}`), ...details };
     const witness = await traceOf(job, results);
     return { verdict: 'holds', message: withModelName(`${outcome.name} is reachable`), witness, ...details };
   }
@@ -79,57 +72,18 @@ async function resultOf(
       ...details,
     };
   }
-  const reason = inconclusiveReason(job, results, decision);
-  const message = withModelName(
-    inconclusiveMessage(reason, decision.conclusion, noStatesReason(job, results)),
-  );
+  const reason = inconclusiveReason(job, results);
+  const message = withModelName(inconclusiveMessage(reason, decision.conclusion));
   // An evaluation outside the search, as of an ASSUME, is not monitored, so only an allocation can have failed.
   const memoryLimit = search.memoryLimit ?? (reason === 'memory' ? { kind: 'allocation' } : undefined);
   return { verdict: 'inconclusive', reason, message, ...details, ...(memoryLimit && { memoryLimit }) };
 }
 
-/** With these waivers the checks hold as the model states them, although that may not be what its author meant. */
-const caveats: ReadonlySet<Remark | undefined> = new Set<Remark>([
-  'unreached-premise',
-  'no-abstract-step',
-  'initial-states-only',
-  'cannot-fail',
-  'constant-condition',
-  'cannot-fail',
-  'never-enabled',
-  'unused-action',
-  'untested-condition',
-  'false-theorem',
-  'skipped-evaluation',
-  'vacuity-unknown',
-  'asymmetric-constant',
-  'hidden-variable',
-  'random-choice',
-  'beyond-cross-check',
-  'instance-assumption',
-  'unevaluated-assumption',
-  'unused-override',
-  'pluscal-option',
-  'unmatched-records',
-]);
-
-/** The `constant` option changes the model, but skips none of its checks. */
-const isOverride = (check: Unchecked): boolean =>
-  check.kind === 'cfg' && check.waiver === 'option' && possibilityOf(check) === undefined;
-
-const isCaveat = (check: Unchecked): boolean =>
-  check.kind === 'translation' || caveats.has(check.waiver) || isOverride(check);
-
-/** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested, and the sampling that a duration asks for. */
-function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
-  const isAccepted = (check: Unchecked): boolean =>
-    isCaveat(check) ||
-    check.waiver === 'not-applied' ||
-    (check.waiver === 'simulation' &&
-      options.simulate?.durationMs !== undefined &&
-      options.simulate.depth !== 1) ||
-    (check.waiver === 'option' && options.until !== undefined);
-  return verdict === 'passed' && unchecked.every(isAccepted);
+function extentOf({ outcome, search: { timed, distinct, left = 0 } }: PhaseResults): string {
+  const states = `${thousands(distinct)} states`;
+  if (outcome.type !== 'walked')
+    return left > 0 ? `${states}, after which the model stopped the search` : states;
+  return `${timed === undefined ? states : `${thousands(timed.steps)} steps`} of random walks, which are not exhaustive`;
 }
 
 /** The warnings that do not merely repeat why something was not checked. */
@@ -137,9 +91,13 @@ export function otherWarnings({ result, conclusion }: Concluded): readonly strin
   return result.warnings.filter((warning) => !conclusion.unchecked.some(({ reason }) => reason === warning));
 }
 
-/** Reports the caveats, for most of which `unchecked` has no kind, in `warnings` and `message`. */
+/** Reports the remarks, for most of which `unchecked` has no kind, in `warnings` and `message`. */
 export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResult {
-  const lines = uncheckedLines(conclusion.unchecked.filter(isCaveat));
+  const lines = uncheckedLines(
+    conclusion.unchecked.filter(
+      ({ kind, status, waiver }) => kind === 'translation' || status === 'waived' || waiver !== undefined,
+    ),
+  );
   const limit = result.memoryLimit ? [`the limit is ${describeMemoryLimit(result.memoryLimit)}`] : [];
   const message = [result.message, ...(result.verdict === 'holds' ? lines : limit)].join('; ');
   return { ...result, message, warnings: [...otherWarnings({ result, conclusion }), ...lines] };
@@ -219,24 +177,14 @@ function violationOf(job: Job, results: PhaseResults): Violation | undefined {
 type StopReason = Exclude<InconclusiveReason, 'error'>;
 
 /** Names the reason why a check that found no violation or error does not hold. */
-function inconclusiveReason(
-  job: Job,
-  results: PhaseResults,
-  { conclusion, unchecked }: Decision,
-): StopReason {
-  const { outcome, search } = results;
+function inconclusiveReason(job: Job, results: PhaseResults): StopReason {
+  const { outcome } = results;
   if (outcome.type === 'cancelled') return job.options.signal?.aborted === true ? 'aborted' : 'timeout';
   if (outcome.type === 'limit') return 'max-states';
   if (outcome.type === 'memory') return 'memory';
-  // These checks are open for a reason of their own, and not merely because the search was incomplete.
-  const unlisted = conclusion.unchecked.filter(
-    (check) => check.kind === 'translation' || possibilityOf(check) !== undefined,
-  );
-  if ([...unlisted, ...unchecked].some(({ status }) => status === 'undecided')) return 'undecided';
   if (noStatesReason(job, results) !== undefined) return 'no-initial-state';
-  if (outcome.type === 'walked') return 'simulated';
-  if ((search.left ?? 0) > 0) return 'exit';
-  return conclusion.verdict === 'passed' ? 'skipped' : 'undecided';
+  if (job.options.until === undefined || outcome.type === 'reached') return 'undecided';
+  return outcome.type === 'walked' ? 'simulated' : 'exit';
 }
 
 async function detailsOf(
@@ -273,14 +221,15 @@ async function detailsOf(
 
 function warningsOf(job: Job, results: PhaseResults, violation: Violation | undefined): readonly string[] {
   const { search, liveness, postconditions } = results;
-  const noStates = noStatesReason(job, results);
   const restrictions = searchRestrictions(job);
   // A failed run lists no doubts, but this one often explains the violation.
   const dead = violation?.kind === 'liveness' ? deadActions(job, search) : [];
   return [
-    ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
     ...job.model.warnings,
     ...logWarnings(results),
+    ...(violation?.kind === 'unmatched'
+      ? ['if only a prefix of the log has to match, add to the cfg file: \\* synod: allow unmatched-records']
+      : []),
     ...(search.warnings ?? []),
     ...dead.map((doubt) => `${describeCheck(doubt)}: ${doubt.reason}`),
     ...(liveness?.isConstrained === true
@@ -330,6 +279,8 @@ function violationMessage(job: Job, violation: Violation, { disabledActions }: T
       const restrictions = searchRestrictions(job);
       return `${violation.name} is unreachable${restrictions === undefined ? '' : ` under ${restrictions}`}`;
     }
+    case 'unmatched':
+      return `no step matches the record ${violation.name}`;
     case 'liveness':
       return `liveness property ${violation.name} is violated`;
     case 'assumption':
@@ -348,24 +299,15 @@ export const stopMessages = {
   memory: 'the search ran out of memory',
 } as const;
 
-function inconclusiveMessage(
-  reason: StopReason,
-  { unchecked }: Conclusion,
-  noStates: string | undefined,
-): string {
-  const list = (status: Unchecked['status']): string =>
-    unchecked
-      .filter((check) => check.status === status)
-      .map((check) => `${describeCheck(check)} (${check.reason})`)
-      .join(', ');
+function inconclusiveMessage(reason: StopReason, { unchecked }: Conclusion): string {
+  const open = uncheckedLines(unchecked.filter(({ status }) => status === 'undecided')).join('; ');
   return {
     ...stopMessages,
     'max-states': 'the model has more states than the state limit',
-    undecided: `could not decide ${list('undecided')}`,
-    'no-initial-state': `${noStates}, so nothing was checked`,
-    simulated: 'random simulation found no violation, but it is not exhaustive',
-    exit: 'TLCSet("exit", TRUE) stopped the search before all states were explored',
-    skipped: `did not check ${list('waived')}`,
+    undecided: open,
+    'no-initial-state': open,
+    simulated: 'no random walk reached the goal, but they are not exhaustive',
+    exit: 'TLCSet("exit", TRUE) stopped the search before it reached the goal',
   }[reason];
 }
 

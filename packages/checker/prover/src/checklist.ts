@@ -23,10 +23,10 @@ export const provePolicy: Policy = {
   postconditions: leftToExplore,
   possible: leftToExplore,
   checkDeadlock: leftToExplore,
-  symmetry: { remark: 'not-applied' },
-  view: { remark: 'not-applied' },
-  alias: { remark: 'not-applied' },
-  periodic: { remark: 'not-applied' },
+  symmetry: 'ignore',
+  view: 'ignore',
+  alias: 'ignore',
+  periodic: 'ignore',
 };
 
 /** The check for a whole theorem. Modules often use the same names, such as `Invariance`. */

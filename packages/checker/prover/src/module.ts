@@ -1,5 +1,13 @@
 import { existsSync } from 'node:fs';
-import { type Checklist, type Conclusion, describeCheck } from '@synod/checklist/internal';
+import {
+  type Allowance,
+  allowancesOf,
+  type Checklist,
+  type Conclusion,
+  describeCheck,
+  settle,
+  uncheckedLines,
+} from '@synod/checklist/internal';
 import { checklistFor, librariesOf, lowerTheory, syntaxWarnings } from '@synod/compiler/internal';
 import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, InputError } from '@synod/tla';
@@ -35,13 +43,13 @@ export function verdictOf({ verdict }: Conclusion): ProofResult['verdict'] {
  *
  * @param onQueries receives each result with the queries of the proofs that were completed for it. Later theorems may
  * rest on those proofs, even if this one is not proved.
- * @param listsImports false if the caller accounts for the theorems of other modules
+ * @param isAlone false if the caller accounts for the theorems of other modules, and for the unneeded allowances
  */
 export async function proveModule(
   spec: string | URL,
   options: ProveOptions,
   onQueries?: (theorem: TheoremResult, queries: readonly ProvedQuery[]) => void,
-  listsImports = true,
+  isAlone = true,
 ): Promise<ModuleProof> {
   validateOptions(options);
   const deadline = createDeadline(options);
@@ -57,8 +65,8 @@ export async function proveModule(
   // The ASSUMEs are premises of every theorem, so they are not checks.
   const checklist = checklistFor({ modules, config, assumptions: [] }, provePolicy);
   for (const { name } of tasks) checklist.add(theoremCheck(root, name));
-  if (listsImports && (options.theorems ?? options.invariants) === undefined)
-    listImportedTheorems(checklist, source);
+  const isWhole = (options.theorems ?? options.invariants) === undefined;
+  if (isAlone && isWhole) listImportedTheorems(checklist, source);
   const crossCheck = model && (await createCrossCheck(source, model, options));
   const [hints, recorded]: [Hints, Hints] = [await loadHints(file), new Map()];
   const solver = createSolver(deadline);
@@ -101,7 +109,11 @@ export async function proveModule(
     deadline.signal.aborted;
   if (options.record === true) await saveHints(file, isPartial ? new Map([...hints, ...recorded]) : recorded);
   const warnings = [...syntaxWarnings(modules), ...session.warnings];
-  return conclude(checklist, { module: root, theorems, warnings }, options);
+  const judged = [
+    ...(isAlone ? (options.allow ?? []) : []),
+    ...(isWhole ? allowancesOf('proof', checklist.allowed) : []),
+  ];
+  return conclude(checklist, { module: root, theorems, warnings }, options, judged);
 }
 
 /** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */
@@ -139,18 +151,19 @@ async function createCrossCheck(
 function conclude(
   checklist: Checklist,
   report: Pick<ProofResult, 'module' | 'theorems' | 'warnings'>,
-  { deny }: ProveOptions,
+  { allow = [], deny }: ProveOptions,
+  judged: readonly Allowance[],
 ): ModuleProof {
   const { module, theorems } = report;
   const attempted = theorems.filter(({ outcome }) => outcome !== 'not attempted');
   const noTheorem = `${module} has no safety theorem. Add a THEOREM, or name an invariant to prove.`;
-  // Waivers alone must not add up to a proof.
+  // Remarks alone must not add up to a proof.
   if (attempted.length === 0) {
     const check = { kind: 'theorem', name: `the safety of ${module}` } as const;
     checklist.add(check);
     checklist.leaveUndecided(check, 'there is no safety theorem');
   }
-  const conclusion = checklist.conclude({ deny });
+  const conclusion = settle(checklist.conclude({ allow, deny }), { allow, deny }, judged);
   const message = attempted.length === 0 ? noTheorem : summarize(module, attempted, conclusion);
   const result = { verdict: verdictOf(conclusion), message, ...report, unchecked: conclusion.unchecked };
   return { result, conclusion };
@@ -163,8 +176,8 @@ function summarize(module: string, attempted: readonly TheoremResult[], conclusi
   if (theorem !== undefined) return `${module}, ${theorem.name}: ${theorem.reason}`;
   const [violated] = conclusion.violated;
   if (violated !== undefined) return `${module}: the check of ${describeCheck(violated)} failed.`;
-  const undecided = conclusion.unchecked.find(({ status }) => status === 'undecided');
-  if (undecided !== undefined) return `${module}, ${describeCheck(undecided)}: ${undecided.reason}`;
+  const undecided = conclusion.unchecked.filter(({ status }) => status === 'undecided');
+  if (undecided.length > 0) return `${module}: ${uncheckedLines(undecided).join('; ')}`;
   const assumed = [...new Set(attempted.flatMap(({ assuming }) => assuming))].join(' and ');
   return `Proved ${counted(attempted.length, 'theorem')} of ${module}${assumed && `, assuming ${assumed}`}.`;
 }

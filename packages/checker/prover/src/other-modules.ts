@@ -21,7 +21,6 @@ export function listImportedTheorems(checklist: Checklist, { theory }: Source): 
         ? `${names.length} theorems`
         : `theorem${names.length > 1 ? 's' : ''} ${names.join(', ')}`;
     const check = { kind: 'theorem', name: `the ${which} of ${module}` } as const;
-    checklist.add(check);
     checklist.remark(check, 'other-module');
   }
 }
@@ -54,14 +53,14 @@ export function refinementAssumptions(
 }
 
 /**
- * Attempts the ASSUMEs of the other instances that the theorems use. No proof relies on them either, so one that is not proved is
- * a waiver.
+ * Attempts the ASSUMEs of the other instances that the theorems use. No proof relies on them either, so only one that is
+ * refuted, whatever the constants are, fails the run.
  *
  * @param decided the instances whose ASSUMEs already have results of their own
  */
 export async function checkInstanceAssumptions(
   checklist: Checklist,
-  { source, options }: Session,
+  { source, options, warnings }: Session,
   tasks: readonly Task[],
   decided: ReadonlyMap<number, string>,
 ): Promise<void> {
@@ -73,14 +72,21 @@ export async function checkInstanceAssumptions(
       const { outcome } = await proveTheorem(context, task, claimsOf(source.theory, task));
       if (outcome === 'proved') continue;
       const check = { kind: 'assumption', name: `${task.name} (${basename(task.span.file)})` } as const;
+      const denial = { ...task, lower: () => builtin('~', [task.lower()], task.span) };
+      // The ASSUME of an instance with parameters is quantified over all arguments, and not only those in use.
+      const mayBeFalse = outcome === 'failed' && task.lower().op === 'call';
+      const refutation = mayBeFalse
+        ? await proveTheorem(context, denial, claimsOf(source.theory, denial))
+        : undefined;
+      if (refutation?.outcome === 'proved') {
+        checklist.add(check);
+        checklist.fail(check);
+        warnings.add(`${check.name} is false. Correct the substitution of the INSTANCE`);
+        continue;
+      }
       const finding = outcome === 'failed' ? 'does not follow' : 'could not be proved';
-      const reason = `it ${finding} from the assumptions of ${source.root}. Correct the substitution, or add an ASSUME`;
-      checklist.add(check);
-      checklist.remark(
-        check,
-        outcome === 'failed' ? 'instance-assumption' : 'unevaluated-assumption',
-        reason,
-      );
+      const reason = `it ${finding} from the assumptions of ${source.root}, and no proof relies on it`;
+      checklist.remark(check, 'unevaluated-assumption', reason);
     }
   }
 }

@@ -5,6 +5,7 @@ export const scopes = {
   simulation: 'random walks are not exhaustive',
   exit: 'TLCSet("exit", TRUE) left states unexplored',
   'unevaluated-assumption': 'it cannot be evaluated',
+  'checksum-only': 'the PlusCal translation was compared only by its checksum',
   'vacuity-unknown': 'the pass may be vacuous',
   'beyond-cross-check': 'only TLC checked this',
   'needs-search': 'requires a search of all states ("synod check FILE.tla")',

@@ -46,6 +46,8 @@ function headlineOf({ kind, name }: NonNullable<CheckResult['violation']>): stri
       return `${name} can become unreachable.`;
     case 'unreachable':
       return `${name} is false in every reachable state.`;
+    case 'unmatched':
+      return `No step matches the record ${name}.`;
     default:
       return `${name} is violated.`;
   }

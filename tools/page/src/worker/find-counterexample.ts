@@ -1,12 +1,6 @@
 import { describeCheck } from '@synod/checklist/internal';
 import type { Progress } from '@synod/explorer';
-import {
-  checkLoadedModel,
-  type Host,
-  type LoadedRun,
-  otherWarnings,
-  strictVerdict,
-} from '@synod/explorer/internal';
+import { checkLoadedModel, type Host, type LoadedRun, otherWarnings } from '@synod/explorer/internal';
 import { type Config, formatError, key, parseConfig } from '@synod/tla';
 import { counted, excerptOf, thousands } from '@synod/tla/internal';
 import { toBehaviour } from '../describe/check-result.js';
@@ -58,7 +52,7 @@ export async function findCounterexample(
   );
   const { conclusion, result } = run;
   const behaviour = toBehaviour(result);
-  const verdict = strictVerdict(run);
+  const { verdict } = conclusion;
   return {
     ...behaviour,
     verdict,
@@ -81,7 +75,8 @@ function constantsText({ constants, substitutions }: Config): string {
   return assignments.length === 0 ? '' : ` Constants: ${assignments.join(', ')}.`;
 }
 
-function passedText({ conclusion, result: { stats, symmetry }, search }: LoadedRun, config: Config): string {
+function passedText({ conclusion, result, search }: LoadedRun, config: Config): string {
+  const { stats, symmetry } = result;
   const checks = conclusion.passed.filter(({ kind }) => kind !== 'search' && kind !== 'assumption');
   const assumptions = conclusion.passed.filter(({ kind }) => kind === 'assumption').length;
   const names = [
@@ -90,11 +85,14 @@ function passedText({ conclusion, result: { stats, symmetry }, search }: LoadedR
       check.kind === 'always-possible' ? `that ${check.name} stays reachable` : describeCheck(check),
     ),
   ];
-  const listed =
-    names.length === 0 ? 'The cfg file lists nothing to check.' : `Checked: ${names.join(', ')}.`;
+  const noCheck =
+    result.unchecked.length === 0 ? 'The cfg file lists nothing to check.' : 'No check was completed.';
+  const listed = names.length === 0 ? noCheck : `Checked: ${names.join(', ')}.`;
   const checked = listed + constantsText(config);
   if (search?.hasVariables === false)
     return `No violation found. The specification has no variables. ${checked}`;
+  if ((search?.left ?? 0) > 0)
+    return `No violation found in ${counted(stats.states, 'state')}, after which the model stopped the search. ${checked}`;
   const reduction = symmetry === undefined ? '' : `, up to the symmetry ${symmetry}`;
   return `No violation found in the whole model (${counted(stats.states, 'state')}${reduction}). ${checked}`;
 }
@@ -114,8 +112,7 @@ function failureText({ result }: LoadedRun, { violation, states }: Behaviour, ma
   }
   if (result.reason === 'max-states')
     return `Inconclusive: the search stopped at its limit of ${thousands(maxStates)} states. "synod explore" has no such limit.`;
-  if (result.verdict === 'holds' || result.reason === 'skipped')
-    return 'Inconclusive: no violation was found, but not everything was checked.';
+  if (result.reason === 'no-initial-state') return 'Inconclusive: the model has no states.';
   if (result.reason === 'undecided') return 'Inconclusive: some checks could not be decided.';
   return `Inconclusive: ${result.message.replace(`${result.model}: `, '')}.`;
 }

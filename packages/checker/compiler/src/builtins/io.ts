@@ -4,11 +4,12 @@ import { effectful, effectfulPredicate, type Operations, pure } from '../builtin
 import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';
 import { nodeProcess } from '../platform.js';
-import { evaluationContext, warn } from '../values/context.js';
+import { evaluationContext } from '../values/context.js';
 import { fromTla } from '../values/convert.js';
 import { fail, requireString } from '../values/errors.js';
 import { formatValue, show } from '../values/format.js';
 import { internString, textOf, tupleOf } from '../values/intern-table.js';
+import { isNumberName, jsonNumber } from '../values/json-number.js';
 import { concrete } from '../values/primitives.js';
 import {
   type ConcreteValue,
@@ -27,6 +28,7 @@ import { apply, requireSequence } from './functions.js';
 function jsonOf(value: Value, span: Span): string {
   const item = concrete(value, span);
   if (typeof item !== 'object') return String(item);
+  if (isModelValue(item) && isNumberName(textOf(item))) return textOf(item);
   if (isString(item) || isModelValue(item)) return JSON.stringify(textOf(item));
   const texts = item.items.map((element) => jsonOf(element, span));
   if (isEnumerated(item) || isTuple(item)) return `[${texts.join(',')}]`;
@@ -51,14 +53,9 @@ function markOrigins(text: string, file: string, firstLine: number | undefined):
 /** @param line present if the text is one line of the file */
 function parseJson(text: string, file: Value, span: Span, line?: number): ConcreteValue {
   const place = (): string => (line === undefined ? show(file) : `line ${line} of ${show(file)}`);
-  const reviver = (_key: string, json: unknown): unknown => {
+  const reviver = (_key: string, json: unknown, context?: { readonly source: string }): unknown => {
     if (json === null) fail(span, `${place()} contains null, which is not a value in TLA+`);
-    if (typeof json !== 'number') return json;
-    // TLC truncates the fraction, and keeps the low 32 bits.
-    const truncated = json | 0;
-    if (truncated !== json)
-      warn(span, () => `the JSON number ${json} is truncated to the 32-bit integer ${truncated}, as in TLC`);
-    return truncated;
+    return typeof json === 'number' ? jsonNumber(context?.source as string) : json;
   };
   try {
     const json =

@@ -1,5 +1,5 @@
 // Evaluates the ASSUMEs that TLC ignores or cannot evaluate.
-import { type Config, key, SynodError } from '@synod/tla';
+import { type Config, InputError, key, SynodError } from '@synod/tla';
 import { operations, requireBoolean } from '../builtins/table.js';
 import { bindInternTable } from '../codegen/run.js';
 import { oneLine } from '../explain/one-line.js';
@@ -18,9 +18,15 @@ import { type Context, type InstanceContext, newDefinition } from '../resolve/sc
 import { withContext } from '../values/context.js';
 import { InternTable } from '../values/intern-table.js';
 
-/** The value of an ASSUME, or the reason or the error that leaves it unknown. */
-type Truth = boolean | string | SynodError;
-type Premise = Lowered['assumptions'][number] & { readonly advice: string };
+/** The value of an ASSUME, or the reason or the error that leaves it unknown. A RangeError is a budget that ran out. */
+type Truth = boolean | string | SynodError | RangeError;
+
+interface InstanceAssumption {
+  readonly name: string;
+  readonly span: Span;
+  readonly truth: Truth;
+  readonly advice: string;
+}
 
 interface AssumptionEvaluator {
   readonly linked: Linked;
@@ -52,7 +58,8 @@ export function assumptionEvaluator(
       return truthOf(inlineCall(formula.definition, formula.arguments, lowering));
     if (formula.op === 'and') {
       const truths = formula.items.map(truthOf);
-      return !truths.includes(false) && (truths.find((truth) => truth !== true) ?? true);
+      const open = truths.filter((truth) => truth !== true);
+      return !open.includes(false) && (open.find((truth) => truth instanceof RangeError) ?? open[0] ?? true);
     }
     if (contains(formula, hasEffects)) return 'it has side effects';
     if (!analysis.isConstant(formula)) return 'it depends on a variable';
@@ -79,7 +86,8 @@ export function assumptionEvaluator(
   return { linked, lowering, evaluate: evaluateOnce };
 }
 
-function meteredTable(texts: readonly string[], budget: number): InternTable {
+/** A table for metered code, which throws a RangeError once that has done this much work. */
+export function meteredTable(texts: readonly string[], budget: number): InternTable {
   const table = new InternTable(texts);
   // Unlike a variable, this holds a number of more than 32 bits without allocating.
   const left = Float64Array.of(budget);
@@ -94,7 +102,7 @@ function instanceSpans(context: Context | InstanceContext): readonly Span[] {
   return 'instance' in context ? [context.instance.span, ...instanceSpans(context.around.context)] : [];
 }
 
-export function instanceAssumptionName(
+function instanceAssumptionName(
   { scope, statement }: Linked['assumptions'][number],
   { instance, around }: InstanceContext,
 ): string {
@@ -102,37 +110,66 @@ export function instanceAssumptionName(
   return `${name}, for the INSTANCE on line ${instance.span.line} of ${around.module.name}`;
 }
 
-const aboutSteps = new Set<Formula['op']>(['prime', 'unchanged', 'always', 'eventually', 'fair']);
+const knownAssumptions = new WeakMap<Modules, WeakMap<Config, readonly InstanceAssumption[]>>();
 
-/**
- * The false ASSUMEs of the instances from which a property takes an action or a temporal formula. They count as the
- * model's own, because whatever refines such an instance inherits none of its theorems.
- */
-export function falsePremises(modules: Modules, root: string, config: Config): readonly Premise[] {
-  if (config.properties.length === 0) return [];
-  if (link(modules, root, config).scope.context.instances.flatMap(assumptionsIn).length === 0) return [];
-  const { linked, lowering, evaluate } = assumptionEvaluator(modules, root, config);
-  const { names, context } = linked.scope;
-  // Lowering is lazy, so it then knows just the definitions that the properties use.
-  for (const entity of config.properties.map((name) => names.get(name)))
-    if (entity?.type === 'definition') lowerDefinition(entity, lowering);
-  const sources = new Set(
-    [...lowering.known].flatMap(([entity, { body }]) =>
-      'scope' in entity && contains(body, ({ op }) => aboutSteps.has(op)) ? entity.scope.context : [],
-    ),
-  );
-  return context.instances
-    .filter((instance) => sources.has(instance))
-    .flatMap((instance) =>
-      assumptionsIn(instance)
-        .filter((assumption) => evaluate(assumption) === false)
-        .map((assumption) => {
-          const { span, body } = assumption.statement;
-          const name = instanceAssumptionName(assumption, instance);
-          const advice = `${span.file}:${span.line} assumes ${oneLine(body.span.text)}. A property refines that instance, whose guarantees hold only under its assumptions. Correct the constants, or the substitution of the INSTANCE (docs/check/refinement.md)`;
-          return { name, body: constant(false, span), span, advice };
-        }),
+/** The ASSUMEs of the instances whose definitions the model uses. A module may have other instances for other models. */
+export function instanceAssumptions(
+  modules: Modules,
+  root: string,
+  config: Config,
+): readonly InstanceAssumption[] {
+  const known = knownAssumptions.getOrInsertComputed(modules, () => new WeakMap());
+  return known.getOrInsertComputed(config, () => {
+    if (link(modules, root, config).scope.context.instances.flatMap(assumptionsIn).length === 0) return [];
+    const evaluator = assumptionEvaluator(modules, root, config);
+    return usedInstances(evaluator, config).flatMap((instance) =>
+      assumptionsIn(instance).map((assumption) => {
+        const { span, body } = assumption.statement;
+        const advice = `${span.file}:${span.line} assumes ${oneLine(body.span.text)}. The model uses that instance, whose guarantees hold only under its assumptions. Correct the constants, or the substitution of the INSTANCE (docs/check/refinement.md)`;
+        const name = instanceAssumptionName(assumption, instance);
+        return { name, span, advice, truth: evaluator.evaluate(assumption) };
+      }),
     );
+  });
+}
+
+function usedInstances(
+  { linked, lowering }: AssumptionEvaluator,
+  config: Config,
+): readonly InstanceContext[] {
+  const { names, context } = linked.scope;
+  const { specification, init, next, view, symmetry, invariants, properties, constraints } = config;
+  const entries = [specification, init, next, view, symmetry, invariants, properties, constraints]
+    .concat(config.actionConstraints, config.postconditions, config.possible)
+    .flat()
+    .map((name) => names.get(name ?? ''));
+  const assumed = linked.assumptions.map(({ scope, statement }) =>
+    liftDefinition(newDefinition('ASSUME', statement.body), scope),
+  );
+  // Lowering is lazy, so it then knows just the definitions that these use.
+  for (const entity of [...entries, ...assumed]) {
+    try {
+      if (entity?.type === 'definition') lowerDefinition(entity, lowering);
+    } catch (error) {
+      // A front end reports an unsupported definition if it needs it.
+      if (!(error instanceof InputError)) throw error;
+    }
+  }
+  const used = new Set<Context | InstanceContext>();
+  for (const entity of lowering.known.keys()) if ('scope' in entity) used.add(entity.scope.context);
+  for (const inner of used) if ('around' in inner) used.add(inner.around.context);
+  return context.instances.filter((instance) => used.has(instance));
+}
+
+/** The false ASSUMEs of the instances that the model uses. They count as its own, although TLC ignores them. */
+export function falsePremises(
+  modules: Modules,
+  root: string,
+  config: Config,
+): readonly (InstanceAssumption & Lowered['assumptions'][number])[] {
+  return instanceAssumptions(modules, root, config)
+    .filter(({ truth }) => truth === false)
+    .map((assumption) => ({ ...assumption, body: constant(false, assumption.span) }));
 }
 
 /** Printing does not count, because its output is discarded. */
@@ -146,8 +183,7 @@ function orReason(evaluate: () => Truth): Truth {
   try {
     return evaluate();
   } catch (error) {
-    if (error instanceof SynodError) return error;
-    if (error instanceof RangeError) return error.message;
+    if (error instanceof SynodError || error instanceof RangeError) return error;
     throw error;
   }
 }

@@ -1,75 +1,49 @@
-// Finds what the files of a model ask for, but TLC silently ignores. Each finding is a waiver, so the exit code stays TLC's.
-import type { Check, Checklist, Remark } from '@synod/checklist/internal';
+// Finds what the files of a model ask for, but TLC silently ignores.
+import { remarkOn, type Unchecked } from '@synod/checklist/internal';
 import { type Config, InputError, modelValue } from '@synod/tla';
 import { findAlgorithm } from '../parse/pluscal.js';
-import { assumptionsIn, link } from '../resolve/link.js';
+import type { Module } from '../parse/syntax.js';
+import { link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { namesIn } from '../resolve/lookup.js';
 import { hasTarget } from '../resolve/override.js';
 import type { Scope } from '../resolve/scope.js';
-import { assumptionEvaluator, instanceAssumptionName } from './assumptions.js';
-
-interface Finding extends Check {
-  readonly waiver: Remark;
-  readonly reason?: string;
-}
+import { instanceAssumptions } from './assumptions.js';
 
 /** Every trace of a batch gets a checklist of its own. */
-const findings = new WeakMap<Modules, WeakMap<Config, readonly Finding[]>>();
+const findings = new WeakMap<Modules, WeakMap<Config, readonly Unchecked[]>>();
 
-/** `listIgnoredInput` has no deadline, so a caller with one evaluates the ASSUMEs ahead, by calling this. */
-export function findIgnoredInput(modules: Modules, root: string, config: Config): readonly Finding[] {
-  const byConfig = findings.getOrInsertComputed(modules, () => new WeakMap<Config, readonly Finding[]>());
-  return byConfig.getOrInsertComputed(config, () => find(modules, root, config));
+/** `checklistFor` has no deadline, so a caller with one evaluates the ASSUMEs ahead, by calling this. */
+export function findIgnoredInput(modules: Modules, root: string, config: Config): readonly Unchecked[] {
+  const byConfig = findings.getOrInsertComputed(modules, () => new WeakMap<Config, readonly Unchecked[]>());
+  return byConfig.getOrInsertComputed(config, () => {
+    try {
+      const { scope } = link(modules, root, config);
+      return [...unevaluatedAssumptions(modules, root, config), ...unusedOverrides(scope, config)];
+    } catch (error) {
+      // The cfg file of an exported graph may be that of another module, which its front end reports.
+      if (error instanceof InputError) return [];
+      throw error;
+    }
+  });
 }
 
-export function listIgnoredInput(checklist: Checklist, modules: Modules, root: string, config: Config): void {
-  const enforced = new Set(checklist.pending('assumption').map(({ name }) => name));
-  for (const { waiver, reason, ...check } of findIgnoredInput(modules, root, config)) {
-    if (enforced.has(check.name)) continue;
-    checklist.add(check);
-    checklist.remark(check, waiver, reason);
-  }
-}
-
-function find(modules: Modules, root: string, config: Config): readonly Finding[] {
-  try {
-    const { scope } = link(modules, root, config);
-    const hasAssumptions = scope.context.instances.some((instance) => assumptionsIn(instance).length > 0);
+/** The false ones are among the assumptions of the compiled model. */
+function unevaluatedAssumptions(modules: Modules, root: string, config: Config): readonly Unchecked[] {
+  return instanceAssumptions(modules, root, config).flatMap(({ name, truth }): readonly Unchecked[] => {
+    if (typeof truth === 'boolean') return [];
+    const check = { kind: 'assumption', name } as const;
+    if (truth instanceof RangeError)
+      return [{ ...check, status: 'undecided', reason: `${truth.message}. Use smaller constants` }];
+    // After its colon, an error advises to bound the formula, which would weaken the other module's ASSUME.
+    const [cause] = (typeof truth === 'string' ? truth : truth.message).split(': ', 1);
     return [
-      ...(hasAssumptions ? instanceAssumptions(modules, root, config) : []),
-      ...unusedOverrides(scope, config),
-      ...terminationOption(scope, config),
+      remarkOn(check, 'unevaluated-assumption', `${cause}. TLC ignores it too, so make sure that it holds`),
     ];
-  } catch (error) {
-    // The cfg file of an exported graph may be that of another module, which its front end reports.
-    if (error instanceof InputError) return [];
-    throw error;
-  }
+  });
 }
 
-function instanceAssumptions(modules: Modules, root: string, config: Config): readonly Finding[] {
-  const { linked, evaluate } = assumptionEvaluator(modules, root, config);
-  return linked.scope.context.instances.flatMap((context) =>
-    assumptionsIn(context).flatMap((assumption): readonly Finding[] => {
-      const truth = evaluate(assumption);
-      if (truth === true) return [];
-      const check = { kind: 'assumption', name: instanceAssumptionName(assumption, context) } as const;
-      if (truth !== false)
-        return [
-          {
-            ...check,
-            waiver: 'unevaluated-assumption',
-            // After its colon, an error advises to bound the formula, which would weaken the other module's ASSUME.
-            reason: `${(typeof truth === 'string' ? truth : truth.message).split(': ', 1)[0]}. TLC ignores it too, so make sure that it holds`,
-          },
-        ];
-      return [{ ...check, waiver: 'instance-assumption' }];
-    }),
-  );
-}
-
-function unusedOverrides(root: Scope, config: Config): readonly Finding[] {
+function unusedOverrides(root: Scope, config: Config): readonly Unchecked[] {
   // `a = a` only declares a model value.
   const assigned = Object.keys(config.constants).filter(
     (name) => config.constants[name] !== modelValue(name),
@@ -77,11 +51,11 @@ function unusedOverrides(root: Scope, config: Config): readonly Finding[] {
   const replaced = config.substitutions
     .filter(({ module }) => module === undefined)
     .map(({ constant }) => constant);
-  return [...assigned, ...replaced].flatMap((name): readonly Finding[] => {
+  return [...assigned, ...replaced].flatMap((name): readonly Unchecked[] => {
     const cause = whyUnused(name, root, config);
     if (cause === undefined) return [];
     const reason = `line ${config.places.get(name)?.line ?? 1} of the cfg file has no effect, because ${cause}`;
-    return [{ kind: 'cfg', name: `CONSTANT ${name}`, waiver: 'unused-override', reason }];
+    return [remarkOn({ kind: 'cfg', name: `CONSTANT ${name}` }, 'unused-override', reason)];
   });
 }
 
@@ -129,19 +103,22 @@ export function whyUnused(path: string, root: Scope, config: Config): string | u
 const terminationPattern = /\bPlusCal\s+options\s*\([^)]*\btermination\b/i;
 
 /** The translator implements this option by adding a PROPERTY to the cfg file, which Synod never writes. */
-function terminationOption({ names, context }: Scope, { properties }: Config): readonly Finding[] {
+export function terminationOption(modules: Modules, root: string, config: Config): readonly Unchecked[] {
+  const asks = ({ lines }: Module): boolean => terminationPattern.test(lines.join('\n'));
+  if (!modules.values().some(asks)) return [];
+  const { names, context } = link(modules, root, config).scope;
   const name = 'Termination';
-  return [...context.scopes.values()].flatMap(({ module }): readonly Finding[] => {
+  return [...context.scopes.values()].flatMap(({ module }): readonly Unchecked[] => {
     const text = module.lines.join('\n');
     const start = text.search(terminationPattern);
     if (start < 0 || findAlgorithm(module) === undefined) return [];
-    const used = new Set(properties);
+    const used = new Set(config.properties);
     for (const user of used) {
       const entity = names.get(user);
       if (entity?.type === 'definition') for (const inner of namesIn(entity.definition.body)) used.add(inner);
     }
     const line = text.slice(0, start).split('\n').length;
     const reason = `the PlusCal options on line ${line} of ${module.name} ask for it, but the cfg file does not. Add PROPERTY ${name}`;
-    return used.has(name) ? [] : [{ kind: 'property', name, waiver: 'pluscal-option', reason }];
+    return used.has(name) ? [] : [remarkOn({ kind: 'property', name }, 'pluscal-option', reason)];
   });
 }

@@ -9,7 +9,7 @@ import {
 import { type Config, InputError } from '@synod/tla';
 import { type ConfigSection, sectionEntries, sectionKeyword } from '@synod/tla/internal';
 import type { Modules } from '../resolve/load-modules.js';
-import { listIgnoredInput } from './ignored-input.js';
+import { findIgnoredInput } from './ignored-input.js';
 import { listTranslations } from './translation.js';
 
 /** The sections whose entries are checks. */
@@ -76,10 +76,9 @@ export function checklistFor({ modules, root, config, assumptions }: ModelChecks
   );
   listTranslations(checklist, modules);
   if (config === undefined) return checklist;
-  if (root !== undefined) listIgnoredInput(checklist, modules, root, config);
+  if (root !== undefined) checklist.addUnchecked(findIgnoredInput(modules, root, config));
   for (const [name, assignment] of Object.entries(config.overridden ?? {})) {
     const check = { kind: 'cfg', name: `the original value of ${name}` } as const;
-    checklist.add(check);
     checklist.remark(check, 'option', `overridden by --constant ${assignment}`);
   }
   for (const section of Object.keys(policy) as ConfigSection[]) {

@@ -12,6 +12,7 @@ export function listTranslations(checklist: Checklist, modules: Modules): void {
     if (status.type === 'current' || status.type === 'translated')
       checklist.pass(check, { unit: 'algorithms', count: 1 });
     else if (status.type === 'not-compared') checklist.remark(check, 'no-translator', status.reason);
+    else if (status.type === 'out-of-scope') checklist.remark(check, 'checksum-only', status.reason);
     else if (status.type === 'differs') checklist.remark(check, 'translation-differs', status.reason);
     else checklist.leaveUndecided(check, status.reason);
   }

@@ -234,14 +234,18 @@ export function statusWithoutTranslator(
     return { type: 'stale', reason };
   }
   if (translation === undefined || isBlank(translation))
-    return { type: 'not-compared', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
+    return { type: 'out-of-scope', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
   if (ambiguity !== undefined) return { type: 'stale', reason: `in ${module.name}, ${ambiguity}` };
   if (isEdited(translation)) return staleStatus(module, 'translation');
-  if (translation.tlaChecksum !== undefined && isInconsistent(code, stripComments(translation.text)))
-    return staleStatus(module, 'algorithm', why);
+  if (translation.tlaChecksum === undefined)
+    return {
+      type: 'not-compared',
+      reason: `the PlusCal algorithm was not compared with its translation: ${why}`,
+    };
+  if (isInconsistent(code, stripComments(translation.text))) return staleStatus(module, 'algorithm', why);
   return {
-    type: 'not-compared',
-    reason: `the PlusCal algorithm was not compared with its translation: ${why}`,
+    type: 'out-of-scope',
+    reason: `only its checksum and its tokens were compared with the algorithm: ${why}`,
   };
 }
 

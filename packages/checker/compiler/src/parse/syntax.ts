@@ -249,12 +249,13 @@ export interface Module {
 
 /**
  * Whether a PlusCal translation is that of the module's algorithm. It `differs` if the translator's output is different,
- * but that need not be a mistake. It is `translated` if that output replaced the one in the file.
+ * but that need not be a mistake. It is `translated` if that output replaced the one in the file. Without the translator, a
+ * comparison is `out-of-scope` if there is no translation, or if its checksum matches.
  */
 export type TranslationStatus =
   | { readonly type: 'current' }
   | {
-      readonly type: 'stale' | 'differs' | 'translated' | 'not-compared' | 'undecided';
+      readonly type: 'stale' | 'differs' | 'translated' | 'not-compared' | 'out-of-scope' | 'undecided';
       readonly reason: string;
     };
 

@@ -1,15 +1,13 @@
 import { EvaluationError, InputError, type TlaValue } from '@synod/tla';
+import { meteredTable } from '../checklist/assumptions.js';
 import { createWriter } from '../codegen/formula.js';
 import { bindInternTable, runCode } from '../codegen/run.js';
 import { runtime } from '../codegen/runtime.js';
 import { assemble } from '../codegen/writer.js';
 import type { Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
-import { nodeProcess } from '../platform.js';
-import { withTimeLimit } from '../search/deadline.js';
 import type { PathState } from '../search/types.js';
 import { fromTla } from '../values/convert.js';
-import { InternTable } from '../values/intern-table.js';
 import type { Value } from '../values/types.js';
 
 /** Undefined if the constant has no value, which is no error as long as the search does not need it. */
@@ -25,26 +23,25 @@ export function evaluate(formula: Formula, { lowering, variables, texts }: Lower
   }
 }
 
-/** Whether a state predicate is found to be false in one of the states before the deadline. An error is no such finding. */
+/** Whether a state predicate is found to be false in one of the states within a budget of work. An error is no such finding. */
 export function isFalseInSome(
   formula: Formula,
   states: readonly PathState[],
   { lowering, variables, texts }: Lowered,
-  deadline: number,
+  budget: number,
 ): boolean {
-  // A browser cannot interrupt an evaluation.
-  if (nodeProcess === undefined) return false;
   try {
-    const writer = createWriter({ lowering, variables, texts, sets: new Set() });
+    const writer = createWriter({ lowering, variables, texts, sets: new Set(), isMetered: true });
     const test = writer.stateFunction((inner) => inner.boolean(formula));
     const { code, data } = assemble(writer, [`return ${test};`], { read: variables.length });
     const read = variables.map((_, index) => (state: PathState) => fromTla(state[index] as TlaValue));
-    return bindInternTable(new InternTable(texts))(() => {
+    return bindInternTable(meteredTable(texts, budget))(() => {
       const holds = runCode(code, data, runtime, { read }) as (state: PathState) => boolean;
-      return withTimeLimit({ deadline })(() => states.every((state) => holds(state)))?.value === false;
+      return !states.every((state) => holds(state));
     });
   } catch (error) {
-    if (error instanceof EvaluationError || error instanceof InputError) return false;
+    if (error instanceof EvaluationError || error instanceof InputError || error instanceof RangeError)
+      return false;
     throw error;
   }
 }

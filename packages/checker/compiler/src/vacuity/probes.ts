@@ -9,14 +9,15 @@ import { reachableFormulas } from '../ir/used-formulas.js';
 import type { Lowering } from '../lower/environment.js';
 import { splitProperty, withUsedDefinitions } from '../lower/specification.js';
 import { asFormula, type Condition, conditionsOf, isBuiltin, isWrittenBoolean } from './conditions.js';
+import { isAbstractInit, misplacedInvariant, type Source } from './state-predicates.js';
 import { changedBy } from './switched-off.js';
 import { misspellings } from './unknown-strings.js';
 
 /** A property that the model should violate. */
 export interface Probe extends Property {
   readonly check: { readonly kind: 'invariant' | 'property'; readonly name: string };
-  readonly role: Condition['role'] | 'abstract step' | 'subscript';
-  /** The condition, the abstract next-state relation or the subscript. */
+  readonly role: Condition['role'] | 'abstract step' | 'subscript' | 'state predicate';
+  /** The condition, the abstract next-state relation, the subscript or the state predicate. */
   readonly subject: Formula;
   /** The value that a witness gives the condition. */
   readonly needed?: boolean;
@@ -48,7 +49,7 @@ interface Signs {
 const maxConditionsPerPart = 100;
 
 /** The probes of a model. Those that share a name need only one witness between them. */
-export function vacuityProbes(lowered: Lowered): readonly Probe[] {
+export function vacuityProbes(lowered: Lowered, source: Source): readonly Probe[] {
   const { properties, lowering } = lowered;
   const parts = partsOfChecks(lowered);
   const changed = lazily(() => new Set(lowered.next && changedBy(lowered.next)));
@@ -64,6 +65,7 @@ export function vacuityProbes(lowered: Lowered): readonly Probe[] {
   };
   return [
     ...properties.flatMap((property) => stepProbes(property, lowering, signs)),
+    ...properties.flatMap((property) => predicateProbes(property, lowered, source)),
     ...parts.flatMap((part) => conditionProbes(part, lowering, signs)),
     // A second evaluation would repeat a side effect.
   ].filter((probe) => conjunctsOf(probe).every((part) => !lowering.facts.hasEffects(part)));
@@ -121,6 +123,18 @@ function partsOf(body: Formula, isTemporal: boolean, { facts }: Lowering): Omit<
   if (isTemporal) return { ...none, temporal: [body] };
   if (facts.reads(body).next.size === 0) return { ...none, always: [body] };
   return { ...none, steps: [{ action: body, unchanged: constant(false, span), span, within: undefined }] };
+}
+
+/** `[]P` for a property P that is a state predicate. Unlike the others, the model should not violate it. */
+function predicateProbes(property: Property, lowered: Lowered, source: Source): readonly Probe[] {
+  const subject = misplacedInvariant(property, lowered, source);
+  if (subject === undefined) return [];
+  const always = property.initial.filter((part) => !isAbstractInit(part, source));
+  const check = { kind: 'property', name: property.name } as const;
+  const name = `[]${property.name}`;
+  return [
+    { ...property, initial: [], always, name, check, role: 'state predicate', subject, parent: undefined },
+  ];
 }
 
 type Step = Property['steps'][number];

@@ -146,14 +146,26 @@ const samplers: ReadonlySet<string> = new Set([
   'OptionGuess',
 ]);
 
-/** A choice of which the search tries only one outcome. */
-export function sampledChoice(lowered: Lowered): Formula | undefined {
-  const { init, next, properties } = lowered;
-  const temporal = properties.flatMap((property) => property.temporal);
-  const roots = [init, next ?? [], safetyFormulas(lowered), constraintFormulas(lowered), temporal].flat();
-  return reachableFormulas(roots).find((formula) =>
+/**
+ * A choice of which the search tries only one outcome. It is `isInStep` if an action or the initial predicate makes it, and
+ * not a check, a constraint or a constant, which is drawn once.
+ */
+export function sampledChoice(
+  lowered: Lowered,
+): { readonly choice: Formula; readonly isInStep: boolean } | undefined {
+  const { init, next, properties, lowering } = lowered;
+  const isSampler = (formula: Formula): boolean =>
     formula.op === 'call'
       ? isLibrary(formula.definition) && samplers.has(formula.definition.name.replace(/.*!/, ''))
-      : formula.op === 'builtin' && samplers.has(formula.name),
+      : formula.op === 'builtin' && samplers.has(formula.name);
+  const isConstant = (formula: Formula): boolean =>
+    formula.op === 'call' && formula.arguments.length === 0 && lowering.facts.isConstant(formula);
+  const steps = [init, next ?? []].flat();
+  const inStep = reachableFormulas(steps, (formula) => (isConstant(formula) ? [] : undefined)).find(
+    isSampler,
   );
+  const temporal = properties.flatMap((property) => property.temporal);
+  const roots = [steps, safetyFormulas(lowered), constraintFormulas(lowered), temporal].flat();
+  const choice = inStep ?? reachableFormulas(roots).find(isSampler);
+  return choice && { choice, isInStep: inStep !== undefined };
 }

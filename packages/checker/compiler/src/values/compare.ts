@@ -118,15 +118,19 @@ function isRecordAndTuple(left: Shape, right: Shape): boolean {
  * untyped ones.
  */
 function haveCompatibleTypes(left: Value, right: Value): boolean {
-  const a = modelValueType(left);
-  const b = modelValueType(right);
+  const a = typeof left === 'number' ? numberType : modelValueType(left);
+  const b = typeof right === 'number' ? numberType : modelValueType(right);
   return a === '' || b === '' || (a === b && a !== undefined);
 }
+
+/** The type of a JSON number that is no 32-bit integer, and so differs from each of those. */
+const numberType = '#';
 
 /** The type of a model value, which is empty if it is untyped. Undefined for any other value. */
 export function modelValueType(value: Value): string | undefined {
   if (!isModelValue(value)) return undefined;
-  return (value.rank & 1) === 0 ? '' : textOf(value).charAt(0);
+  if ((value.rank & 1) === 0) return '';
+  return textOf(value)[1] === '_' ? textOf(value).charAt(0) : numberType;
 }
 
 function incomparable(left: Value | undefined, right: Value | undefined, span: Span): never {

@@ -4,7 +4,8 @@ import { typeRemedy } from '../diagnose/values.js';
 import { placeOf, type Span } from '../parse/syntax.js';
 import { show } from './format.js';
 import { textOf } from './intern-table.js';
-import { isString, type Value } from './types.js';
+import { isNumberName } from './json-number.js';
+import { isModelValue, isString, type Value } from './types.js';
 
 /** Throws an evaluation error at a source location. */
 export function fail(span: Span, message: string): never {
@@ -13,6 +14,12 @@ export function fail(span: Span, message: string): never {
 
 /** Throws an evaluation error for operands of the wrong type, or outside the operator's range. */
 export function rejectValues(span: Span, message: string, ...values: readonly Value[]): never {
+  const number = values.find((value) => isModelValue(value) && isNumberName(textOf(value)));
+  if (number !== undefined) {
+    const problem = `the JSON number ${show(number)} is no 32-bit integer`;
+    const remedy = ', so it can only be stored, or tested for equality with a number. Scale it in the file';
+    failAtLimit(span, 'integer', problem, remedy);
+  }
   throw new RejectedValueError(
     message,
     errorPlace(span),

@@ -1,5 +1,6 @@
 import type { TlaValue } from '@synod/tla';
 import { type Span } from '../parse/syntax.js';
+import { isTypedName } from './json-number.js';
 import {
   type ConcreteValue,
   FUNCTION,
@@ -164,8 +165,7 @@ export function internModelValue(text: string): InternedValue {
 }
 
 function newText(kind: number, text: string, byText: Map<string, InternedValue>): InternedValue {
-  // Unlike an untyped model value, a typed one such as `A_1` cannot be compared with values of other types.
-  const isTyped = kind === MODEL && text.length > 2 && text[1] === '_';
+  const isTyped = kind === MODEL && isTypedName(text);
   const rank = 2 * internTable.rank(text) + (isTyped ? 1 : 0);
   const item = new InternedValue(kind, internTable.values.length, rank, [], noShape);
   internTable.values.push(item);

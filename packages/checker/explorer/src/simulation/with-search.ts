@@ -107,8 +107,7 @@ async function searchWithinLimits(
   // A complete search lacks its graph if the unreduced one was too large.
   const isTooLarge = stop.aborted ? stop.reason === 'memory' : type === 'memory' || !isComplete;
   const end = type === 'limit' ? 'depth' : isTooLarge ? 'memory' : 'stopped';
-  // A simulation without initial states is inconclusive, whereas a search passes with a waiver.
-  const result = (isComplete && found.distinct > 0) || hasFinding(found) ? found : undefined;
+  const result = isComplete || hasFinding(found) ? found : undefined;
   return { result, report: { states: found.distinct, depth: found.depth, end } };
 }
 

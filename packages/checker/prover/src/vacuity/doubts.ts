@@ -44,10 +44,7 @@ const causes = {
 
 /** Runs after all proofs, so that it knows every invariant, and takes no time from them. */
 export async function listDoubts(checklist: Checklist, session: Session): Promise<void> {
-  const list: Inquiry['list'] = (check, waiver, reason) => {
-    checklist.add(check);
-    checklist.remark(check, waiver, reason);
-  };
+  const list: Inquiry['list'] = (check, remark, reason) => checklist.remark(check, remark, reason);
   let claims = session.provedClaims.filter(({ safety }) => safety.always.length + safety.steps.length > 0);
   while (claims[0] !== undefined) {
     const { system } = claims[0];

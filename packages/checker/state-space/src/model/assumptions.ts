@@ -21,6 +21,7 @@ function isInfinite(outcome: unknown): boolean {
  */
 export function engineAssumptions({ assumptions = [] }: Engine, spec: OpenedModule): Assumptions {
   const { modules, root, config } = spec;
+  assertPremises(spec);
   const lenient = once(() => config && assumptionEvaluator(modules, root, config));
   const retry = (index: number): boolean | string | Error | undefined => {
     const assumption = lenient()?.linked.assumptions[index];
@@ -29,7 +30,6 @@ export function engineAssumptions({ assumptions = [] }: Engine, spec: OpenedModu
   return assumptions.map(({ name, holds }, index) => {
     const first = attempt(holds);
     const outcome = isInfinite(first) ? (retry(index) ?? first) : first;
-    if (outcome === false) assertPremises(spec);
     if (outcome === false) throw falseAssumption(name, spec);
     return outcome === true ? { name } : { name, error: reasonOf(outcome), isInfinite: isInfinite(outcome) };
   });
@@ -43,15 +43,15 @@ export function engineAssumptions({ assumptions = [] }: Engine, spec: OpenedModu
 export function exportAssumptions(spec: OpenedModule): Assumptions {
   assertPremises(spec);
   const outcome = attempt(() => spec.text?.assumptions() ?? []);
-  if (outcome instanceof Error)
-    return [{ name: 'the assumptions', error: reasonOf(outcome), isExported: true }];
+  // TLC evaluated them when it exported the graph.
+  if (outcome instanceof Error) return [{ name: 'the assumptions' }];
   return outcome.map(({ place, name = `the assumption on line ${place.line}`, holds }) => {
     if (!holds) throw falseAssumption(name, spec);
     return { name };
   });
 }
 
-/** @throws InputError `assumption` if a property refines an instance with a false one, which TLC ignores */
+/** @throws InputError `assumption` if the model uses an instance with a false one, which TLC ignores */
 export function assertPremises(spec: Pick<OpenedModule, 'modules' | 'root' | 'config'>): void {
   const premise = attempt(() => spec.config && falsePremises(spec.modules, spec.root, spec.config)[0]);
   if (premise === undefined || premise instanceof Error) return;

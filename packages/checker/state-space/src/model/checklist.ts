@@ -35,16 +35,15 @@ export function modelChecklist(
   policy: Policy,
 ): Checklist {
   const checklist = checks === undefined ? new Checklist() : checklistFor(checks, policy);
-  for (const { name, error, isExported, isInfinite } of checks?.assumptions ?? []) {
+  for (const { name, error, isInfinite } of checks?.assumptions ?? []) {
     const check = { kind: 'assumption', name } as const;
     if (error === undefined) checklist.pass(check, { unit: 'evaluations', count: 1 });
-    else if (isExported === true) checklist.remark(check, 'left-to-tlc');
     else if (isInfinite === true) checklist.remark(check, 'unevaluated-assumption', error);
     else checklist.leaveUndecided(check, error);
   }
   for (const check of conjunctChecks({ checks })) {
     checklist.add(check);
-    checklist.remark(check, 'not-applied', ignoredConjunctReason);
+    checklist.leaveUndecided(check, ignoredConjunctReason);
   }
   waiveUnnamedSteps(checklist, { checks });
   if (checks?.config === undefined) {

@@ -156,8 +156,6 @@ export interface SpaceChecks extends ModelChecks {
     readonly error?: string;
     /** Whether that is because a set is infinite, or too large. */
     readonly isInfinite?: boolean;
-    /** Whether TLC evaluated it, when it exported the state graph. */
-    readonly isExported?: boolean;
   }[];
   /** The conjuncts of the specification that may exclude a finite behaviour, but do not affect the state space. */
   readonly ignoredConjuncts?: readonly string[] | undefined;

@@ -106,6 +106,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     explainFairness: flags.unfair,
     alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },
     until: flags.until,
+    allow: flags.allow,
     deny: flags.deny,
     simulate: simulate ? { walks, depth, seed, durationMs } : undefined,
   };

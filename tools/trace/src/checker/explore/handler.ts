@@ -1,6 +1,6 @@
 import type { Conclusion } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
-import { type CheckRun, type Phases, runCheck } from '@synod/explorer/internal';
+import { type CheckRun, type Host, type Phases, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import { thousands } from '@synod/tla/internal';
 import { exitCodeOf } from '../../terminal/conclusion.js';
@@ -63,6 +63,7 @@ export function checkInTerminal(
   flags: ExploreFlags,
   options: CheckModelOptions,
   phases: Phases | undefined,
+  { sharesAllowances = false }: Pick<Host, 'sharesAllowances'> = {},
 ): Promise<CheckRun> {
   const controller = new AbortController();
   const abort = (): void => {
@@ -88,6 +89,7 @@ export function checkInTerminal(
     { ...options, signal: controller.signal, onProgress },
     {
       optionName: (option) => flagNames[option],
+      sharesAllowances,
       onDownload: (text) => console.error(`synod: ${text}`),
       async aroundSearch(search) {
         const removeHandler = await onceSigint(abort);

@@ -78,10 +78,8 @@ function traceJson(trace: Trace | undefined): object {
   };
 }
 
-function outcomeName({ result: { violation }, search, flags }: Report): string {
-  // For compatibility, `unreachable` is also reported for a search that `TLCSet("exit", TRUE)` cut short. The exit code is then 2.
-  if (search.outcome.type === 'complete' && flags.until !== undefined) return 'unreachable';
-  if (violation === undefined) return search.outcome.type;
+function outcomeName({ result: { violation, reason }, search }: Report): string {
+  if (violation === undefined) return reason === 'exit' ? reason : search.outcome.type;
   const { kind } = violation;
   if (kind === 'liveness') return 'property';
   if (kind === 'assertion') return 'error';
@@ -101,6 +99,7 @@ function causeJson({ result, flags }: Report): object {
   switch (violation.kind) {
     case 'assumption':
     case 'postcondition':
+    case 'unmatched':
       return { name };
     case 'invariant':
       return { name, part: 'always' };

@@ -27,9 +27,7 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
       `${result.model}: inconclusive: timed out after ${flags.timeout} seconds`,
     );
   // `walked`: a simulation (random walks) ended without a violation.
-  if (search.outcome.type === 'walked' && flags.until === undefined) {
-    if (result.stats.states === 0)
-      throw new InputError('options', '--simulate checked nothing: the model has no initial state');
+  if (search.outcome.type === 'walked' && flags.until === undefined && result.stats.states > 0) {
     const first = result.unchecked.find(({ status }) => status === 'undecided');
     if (first !== undefined && result.verdict !== 'violated')
       throw new InputError(

@@ -175,6 +175,8 @@ export function outcomeText(report: Report): string {
     return kind === 'dead-end' ? `${name} can become unreachable` : 'violation found';
   }
   if (result.witness !== undefined) return `found a state where ${until} is TRUE`;
+  if (result.reason === 'no-initial-state')
+    return 'inconclusive: the model has no states, so nothing was checked';
   if (result.reason === 'max-states') return 'inconclusive: the number of states exceeds --limit';
   if (result.reason === 'memory') return 'inconclusive: out of memory';
   if (result.reason === 'aborted') return 'inconclusive: interrupted';
@@ -183,34 +185,32 @@ export function outcomeText(report: Report): string {
     return `inconclusive: ${result.error instanceof TlcFailure ? 'TLC gave no usable result' : 'evaluation error'}`;
   if (search.outcome.type === 'reached')
     return `inconclusive: found a state where ${until} is TRUE${undecidedText(report)}`;
-  if (isSampled(result))
-    return until === undefined
-      ? `no violation found on random walks; the search was not exhaustive${undecidedText(report)}`
-      : `inconclusive: no random walk reached a state where ${until} is TRUE`;
+  if (result.reason === 'simulated')
+    return `inconclusive: no random walk reached a state where ${until} is TRUE`;
   if (until !== undefined)
     return `inconclusive: TLCSet("exit", TRUE) stopped the search before ${until} was TRUE`;
-  return noViolationText(report);
-}
-
-/** Describes the outcome of a search that ended without a violation and without hitting a limit. */
-function noViolationText(report: Report): string {
-  const { result, search } = report;
   const { alwaysPossible } = result;
   if (alwaysPossible?.verdict === 'inconclusive')
     return `inconclusive: cannot determine whether ${alwaysPossible.name} is always possible: ${alwaysPossible.reason}`;
+  const text = countMismatch(report) ?? `${noViolationText(report)}${undecidedText(report)}`;
+  return result.verdict === 'holds' ? text : `inconclusive: ${text}`;
+}
+
+/** Describes the outcome of a search that ended without a violation and without hitting a limit. */
+function noViolationText({ result, search }: Report): string {
+  if (isSampled(result)) return 'no violation found on random walks; the search was not exhaustive';
   if (!search.hasVariables)
-    return `all assumptions hold; the specification has no variables${undecidedText(report)}`;
-  if (result.reason === 'no-initial-state') return 'the model has no states, so nothing was checked';
-  const text = `no violation found${undecidedText(report)}`;
-  const wasStoppedEarly = search.left !== undefined;
-  if (wasStoppedEarly) return `stopped by TLCSet("exit", TRUE), ${text}`;
-  return countMismatch(report) ?? `all states explored, ${text}`;
+    return `${result.verdict === 'holds' ? 'all assumptions hold' : 'no assumption is false'}; the specification has no variables`;
+  if (search.left !== undefined) return 'stopped by TLCSet("exit", TRUE), no violation found';
+  return result.stats.states === 0 ? 'the model has no states' : 'all states explored, no violation found';
 }
 
 /** Names the checks that keep the run from passing. */
 function undecidedText({ conclusion }: Report): string {
   const undecided = conclusion.unchecked.filter(({ status }) => status === 'undecided');
-  return undecided.length === 0 ? '' : `; not checked: ${undecided.map(describeCheck).join(', ')}`;
+  return undecided.length === 0
+    ? ''
+    : `; not checked: ${[...new Set(undecided.map(describeCheck))].join(', ')}`;
 }
 
 function checkedText(checks: readonly Check[]): string {

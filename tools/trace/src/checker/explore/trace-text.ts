@@ -60,6 +60,8 @@ function headline({ result, search: { outcome }, source, flags }: Report): strin
     }
     case 'postcondition':
       return `POSTCONDITION ${name} is false`;
+    case 'unmatched':
+      return `no step matches the record ${name}: no behaviour matches more records than this one`;
     case 'dead-end':
     case 'unreachable':
       throw new Error(`a violation of kind ${violation.kind} has no main trace`);

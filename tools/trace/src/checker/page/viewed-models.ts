@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
 import { loadModel } from '@synod/compiler/node/internal';
 import type { TraceReport } from '@synod/conformance';
-import { type CheckRun, strictVerdict } from '@synod/explorer/internal';
+import type { CheckRun } from '@synod/explorer/internal';
 import type { PageContent } from '@synod/page';
 import type { ModelSource } from '@synod/page/internal';
 import { toBehaviour } from '@synod/page/internal';
@@ -24,7 +24,7 @@ export function viewedModel(run: CheckRun, checkerOutput: string): ViewedModel {
     source: modelSource(modules, root, cfgText),
     ...toBehaviour(result),
     says: [checkerOutput, ...error].join('\n'),
-    verdict: strictVerdict(run),
+    verdict: run.conclusion.verdict,
   };
 }
 

@@ -46,6 +46,7 @@ export function toOptions(file: string | undefined, flags: ProveFlags): ProveOpt
     libraries: library,
     rounds,
     record,
+    allow: flags.allow,
     deny: flags.deny,
   };
 }

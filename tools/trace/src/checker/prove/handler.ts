@@ -1,26 +1,24 @@
 import { basename, join } from 'node:path';
-import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { Project } from '@synod/models/internal';
-import type { ProveOptions } from '@synod/prover';
-import { proveModule, theoremCheck } from '@synod/prover/internal';
+import type { ProveOptions, TheoremResult } from '@synod/prover';
+import { proveModule } from '@synod/prover/internal';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
 import { overriddenChecks } from '../../terminal/overridden.js';
 import { terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
 import { publishResult } from '../reports/publish.js';
-import { bundledModules, type UnprovedTheorem } from './bundled.js';
+import { bundledModules } from './bundled.js';
 import { openSmtDirectory, type SmtWriter } from './emit-smt.js';
 import { type ProveFlags, toOptions } from './flags.js';
 import { reportJson } from './json.js';
 import { junitCases } from './junit.js';
-import { countsText, type ModuleReport, type TheoremRow, toReport, unprovedTheoremRow } from './report.js';
+import { countsText, type ModuleReport, toReport } from './report.js';
 import { findingsText, theoremRowText } from './text.js';
 
 interface Target {
   readonly file: string;
   readonly theorems?: readonly string[] | undefined;
-  /** Theorems that have no proof yet. They are only listed in the report. */
-  readonly open?: readonly UnprovedTheorem[];
   /** The bundled targets together account for the theorems of the modules that they use. */
   readonly isBundled?: boolean;
 }
@@ -54,7 +52,10 @@ export async function proveCommand(
   const report = toReport(modules, signal.aborted, flags);
   if (flags.json !== true)
     for (const line of uncheckedLines(overriddenChecks(report.conclusion))) console.log(line);
-  console.log(flags.json === true ? reportJson(report) : countsText(modules));
+  const unneeded = report.conclusion.unchecked.filter(({ waiver }) => waiver === 'unused-allowance');
+  if (flags.json !== true && file === undefined)
+    for (const line of uncheckedLines(unneeded)) console.log(line);
+  console.log(flags.json === true ? reportJson(report) : countsText(report));
   if (report.verdict === 'unknown' && report.message !== '') console.error(`synod: ${report.message}`);
   await publishResult('prove', report.conclusion, flags, { cases: () => modules.flatMap(junitCases) });
   return report.conclusion;
@@ -70,7 +71,7 @@ function bundledTargets({ specs }: Project): readonly Target[] {
 
 /** Proves one module, and prints each theorem's result as soon as it is known. */
 async function proveTarget(
-  { file, theorems, open = [], isBundled = false }: Target,
+  { file, theorems, isBundled = false }: Target,
   options: ProveOptions,
   flags: ProveFlags,
   writeSmt: SmtWriter | undefined,
@@ -79,8 +80,8 @@ async function proveTarget(
   const print = flags.json === true ? (): void => {} : console.log;
   const progress = terminalProgress();
   const module = basename(file, '.tla');
-  const rows: TheoremRow[] = [];
-  const onResult = (row: TheoremRow): void => {
+  const rows: TheoremResult[] = [];
+  const onResult = (row: TheoremResult): void => {
     progress.done();
     if (rows.length === 0) print(paint.bold(module));
     rows.push(row);
@@ -94,21 +95,14 @@ async function proveTarget(
     (theorem, queries) => writeSmt?.(module, theorem, queries),
     !isBundled,
   ).finally(() => progress.done());
-  const { result } = proof;
-  const checklist = new Checklist(open.map(({ name }) => theoremCheck(module, name)));
-  checklist.include(proof.conclusion, module);
-  for (const theorem of open) {
-    checklist.remark(theoremCheck(module, theorem.name), 'open-theorem');
-    onResult(unprovedTheoremRow(theorem));
-  }
-  const conclusion = checklist.conclude(flags);
+  const { result, conclusion } = proof;
   // The rows already explain the theorems that are undecided.
   const unchecked = conclusion.unchecked.filter(
-    ({ kind, waiver, deniedWaiver }) => kind !== 'theorem' || (waiver ?? deniedWaiver) !== undefined,
+    ({ kind, status, waiver }) => kind !== 'theorem' || status === 'waived' || waiver !== undefined,
   );
   for (const line of uncheckedLines(unchecked)) print(wrapToTerminal(`  ${line}`));
   for (const warning of result.warnings) print(`  ${paint.yellow('warning:')} ${warning}`);
   for (const text of findingsText(rows, paint)) print(`\n${text}`);
   if (rows.length > 0) print('');
-  return { ...result, file, theorems: rows, conclusion };
+  return { ...result, file, conclusion };
 }

@@ -13,7 +13,7 @@ export function junitCases({ module, file, theorems, conclusion }: ModuleReport)
       const test = {
         name: `${module}!${row.name}`,
         seconds: row.seconds,
-        place: row.at ?? row.place ?? { file },
+        place: row.at ?? row.place,
       };
       const text = [...findingsText([row], noColours), theoremRowText(row, noColours)].join('\n');
       if (row.outcome === 'proved') return { ...test, output: text };

@@ -1,15 +1,14 @@
 import { relative } from 'node:path';
 import { changesText, stateText } from '@synod/conformance/text/internal';
-import type { Counterexample } from '@synod/prover';
+import type { Counterexample, TheoremResult } from '@synod/prover';
 import type { Place } from '@synod/tla';
 import { type Colours, terminalColumns, wrapToTerminal } from '../../terminal/display.js';
-import type { TheoremRow } from './report.js';
 
 const partlyProved = 'proved (safety part)';
 const timeWidth = 7;
 
 /** Formats a theorem's result, followed by the dependencies of its proof or the reason why it was not proved. */
-export function theoremRowText(row: TheoremRow, paint: Colours): string {
+export function theoremRowText(row: TheoremResult, paint: Colours): string {
   const { outcome, name, statement, using, assuming, skipped = [] } = row;
   const label = outcome === 'proved' && row.hasLiveness ? partlyProved : outcome;
   const colour = {
@@ -39,7 +38,7 @@ export function theoremRowText(row: TheoremRow, paint: Colours): string {
 }
 
 /** Formats a module's counterexamples and inferred invariants, which are printed after the theorem results. */
-export function findingsText(rows: readonly TheoremRow[], paint: Colours): readonly string[] {
+export function findingsText(rows: readonly TheoremResult[], paint: Colours): readonly string[] {
   const inferred = rows.filter((row) => row.outcome === 'proved' && (row.inferred?.length ?? 0) > 0);
   return [
     ...rows.flatMap((row) =>
@@ -50,7 +49,7 @@ export function findingsText(rows: readonly TheoremRow[], paint: Colours): reado
 }
 
 function counterexampleLines(
-  row: TheoremRow,
+  row: TheoremResult,
   counterexample: Counterexample,
   paint: Colours,
 ): readonly string[] {
@@ -83,7 +82,7 @@ function counterexampleLines(
  * automatically tries definitions whose names end in `Inv`.
  */
 function inferredLines(
-  { name, statement, inferred = [] }: TheoremRow,
+  { name, statement, inferred = [] }: TheoremResult,
   definition: string,
   paint: Colours,
 ): readonly string[] {

@@ -3,6 +3,7 @@ import { isTuple, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { toTla as decode } from '../../values/convert.js';
 import { unknownSpan } from '../../values/errors.js';
 import * as interned from '../../values/intern-table.js';
+import { isTypedName } from '../../values/json-number.js';
 import * as primitives from '../../values/primitives.js';
 import { type ConcreteValue, type InternedValue, MODEL, SET, STRING } from '../../values/types.js';
 import { giveUp } from './budget.js';
@@ -25,7 +26,7 @@ import {
 import { Version } from './versions.js';
 
 function modelValueOf(name: string): symbol {
-  return name.length > 2 && name[1] === '_' ? giveUp('a typed model value') : Symbol.for(name);
+  return isTypedName(name) ? giveUp('a typed model value') : Symbol.for(name);
 }
 
 export function fromTla(value: TlaValue): Value {

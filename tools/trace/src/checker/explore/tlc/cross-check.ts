@@ -4,7 +4,7 @@ import { usedBuiltins } from '@synod/compiler/internal';
 import { needsJavaOverride } from '@synod/compiler/node/internal';
 import { type Job, type PhaseResults, runPhases } from '@synod/explorer/internal';
 import { formatError } from '@synod/tla';
-import { thousands } from '@synod/tla/internal';
+import { limitOf, thousands } from '@synod/tla/internal';
 import { failed } from './failure.js';
 import { needsOneThread } from './limits.js';
 
@@ -19,7 +19,11 @@ const minDurationMs = 10_000;
  */
 export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseResults> {
   // These operators may write files or run commands, which must not happen twice.
-  if (usedBuiltins(job.model.lowered).some(({ name }) => needsJavaOverride(name)))
+  if (
+    usedBuiltins(job.model.lowered).some(
+      ({ name }) => needsJavaOverride(name) && !name.endsWith('JsonDeserialize'),
+    )
+  )
     return unconfirmed(passed, 'the cross-check', 'Synod cannot repeat a search that has side effects');
   const now = performance.now();
   const remainingMs = (job.deadline ?? Number.POSITIVE_INFINITY) - now;
@@ -29,6 +33,8 @@ export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseR
     options: { signal: job.options.signal, workers: 1, maxStates },
   });
   const { outcome, search } = own;
+  // TLC changes a JSON number that is no 32-bit integer.
+  if (outcome.type === 'error' && limitOf(outcome.error)?.kind === 'integer') return own;
   if (outcome.type === 'error' && outcome.assertion === undefined)
     return warned(
       withEvidenceOf(own, passed),
@@ -64,6 +70,9 @@ function withEvidenceOf({ outcome, search, liveness }: PhaseResults, passed: Pha
     search: {
       ...passed.search,
       witnessed: search.witnessed,
+      ...(search.sample && { sample: search.sample }),
+      ...(search.furthest && { furthest: search.furthest }),
+      ...(search.highest && { highest: search.highest }),
       possible: search.left === undefined ? search.possible : undefined,
     },
     liveness: passed.liveness && { ...passed.liveness, fairBehaviours: liveness?.fairBehaviours },

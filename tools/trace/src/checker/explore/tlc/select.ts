@@ -13,7 +13,18 @@ const prerequisites: readonly (readonly [Flag, Flag])[] = [
 /** The flags that TLC honours. Any other is rejected, so that a new one is never silently ignored. */
 const supported: ReadonlySet<string> = new Set<Flag>([
   ...(['engine', 'checkpoint', 'checkpointEvery', 'recover', 'distributed', 'workers', 'timeout'] as const),
-  ...(['config', 'library', 'check', 'json', 'junit', 'deny', 'html', 'saveTrace', 'color'] as const),
+  ...([
+    'config',
+    'library',
+    'check',
+    'json',
+    'junit',
+    'allow',
+    'deny',
+    'html',
+    'saveTrace',
+    'color',
+  ] as const),
   ...(['constant', 'invariant', 'deadlock', 'leftOut'] as const),
 ]);
 
