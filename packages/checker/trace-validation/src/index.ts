@@ -76,6 +76,7 @@ export {
   skippedReasons,
   validatePolicy,
 } from './report/conclude-trace.js';
+export { watchDecisions, withUncheckedDecisions } from './report/decisions.js';
 export { divergenceOf } from './report/divergence.js';
 export { doubtsOf } from './report/doubts.js';
 export { droppedChecks } from './report/dropped-values.js';

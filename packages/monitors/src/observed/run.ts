@@ -18,6 +18,8 @@ export interface ObservedContext {
 /** A run whose constants are known. */
 export interface Run {
   readonly sources: readonly [ObservedSource, ...ObservedSource[]];
+  /** Whether the voters are only the servers that appear in the lines. */
+  readonly guessesVoters?: boolean;
   /** One per source. With a survey, they have been read to their ends. */
   readonly streams: readonly [TraceStream, ...TraceStream[]];
   readonly specification: ObservedSpecification;
@@ -74,6 +76,7 @@ export async function openRun(
     return {
       ...run,
       survey,
+      guessesVoters: voters === undefined && survey.roster.initialVoters.size === 0,
       constants: { voters: voters ?? inferVoters(survey, file), firstIndex, quorums },
     };
   }

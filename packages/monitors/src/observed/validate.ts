@@ -112,7 +112,8 @@ async function verdictOf(
   const { failure, repaired, skippedEntry } = attempt;
   if (failure === undefined) {
     if (skippedEntry !== undefined) return { verdict: 'could not tell', reason: formatError(skippedEntry) };
-    if (repaired === undefined) return { verdict: 'conforms' };
+    if (repaired === undefined)
+      return run.guessesVoters === true ? unknownVoters(run) : { verdict: 'conforms' };
     const reason = `${failureText(repaired)}. Later lines restore it, and without a common order it is unclear whether it was already decided. ${askForOrder}.`;
     return { verdict: 'could not tell', reason };
   }
@@ -131,6 +132,11 @@ async function verdictOf(
   const safety = await assessSafety(run, failure, attempt.order === 'total' && attempt.isRealTime === true);
   const divergence = await divergenceReport(attempt, failure, run.specification, safety, await openProject());
   return { verdict: 'diverges', divergence };
+}
+
+function unknownVoters({ constants }: Run): Pick<TraceReport, 'verdict' | 'reason'> {
+  const reason = `the header does not list the voters, so a quorum that is too small would pass if one of them logged nothing. List them all, as in "constants": {"Voters": ${JSON.stringify(constants.voters)}}.`;
+  return { verdict: 'could not tell', reason };
 }
 
 /** Says which server's lines appear to be missing. They could have what a rejected line waits for. */

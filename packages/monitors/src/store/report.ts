@@ -56,8 +56,8 @@ export function configurationReport(
       // The rest of the files has not been read, so it may have cases of any class.
       unchecked: uncheckedProperties({
         configuration: validator.header.configuration,
-        records: validator.records.coverage(),
-      }).filter(({ waiver }) => waiver !== 'nothing-to-check'),
+        records: validator.records.coverage().filter(({ status }) => status !== 'nothing-to-check'),
+      }),
       verdict: 'diverges',
       divergence: divergenceOf(validator, divergedCursor, module),
     };

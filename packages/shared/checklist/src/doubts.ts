@@ -125,6 +125,7 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'nothing-to-check',
     'unordered-reads',
     'dropped-parameter',
+    'left-out',
   ],
   proof: ['initial-states-only', 'no-translator', 'no-steps', 'impossible-action'],
   schedules: [

@@ -1,15 +1,14 @@
-// The one place that decides which engine validates an input.
+// Hands each input to the engine of its route.
 
 import type { TraceReport } from '@synod/trace-validation/internal';
 import { withSeparateProcesses } from '../conclude/separate-processes.js';
 import type { EngineContext, Findings, Following } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
 import { followLogRun, validateLogRuns } from '../run/log-runs.js';
-import { followObservedRun, observedSpecs, validateObservedRuns } from '../run/observed-runs.js';
+import { followObservedRun, validateObservedRuns } from '../run/observed-runs.js';
 import { logsToStream, validatePartitionedLogs } from '../run/partitioned-logs.js';
 import { rejectFollowedSegment, validateSegmentFiles } from '../run/segments.js';
 import { searchExecutions } from '../run/validate-executions.js';
-import { chooseModule, withPassedOverModule } from './choose-module.js';
 import {
   assertSupported,
   givenOptions,
@@ -21,12 +20,16 @@ import {
   storePolicy,
   withIgnoredOptions,
 } from './option-policies.js';
+import { chooseRoute, type Monitor, type Routing, withPassedOverModule } from './route.js';
 
 type Inputs = readonly ClassifiedInput[];
 
+/** An input without a readable header has none. */
+type Routes = ReadonlyMap<ClassifiedInput, Routing>;
+
 interface TraceEngine {
   /** Chooses among the inputs that no earlier engine has taken. */
-  readonly select: (inputs: Inputs, context: EngineContext) => Inputs;
+  readonly select: (inputs: Inputs, context: EngineContext, routes: Routes) => Inputs;
   readonly options: OptionPolicy;
   readonly validate: (inputs: Inputs, context: EngineContext) => Promise<Findings>;
   readonly follow: (
@@ -44,14 +47,14 @@ const followWithSearch: TraceEngine['follow'] = async (input, context, following
 /** In order of precedence, which is also the order of the reports. */
 const engines: readonly TraceEngine[] = [
   {
-    select: runsWith((input) => hasUnboundedSpec(input, 'ObservedPaxos')),
+    select: runsOf('paxos-kit'),
     options: paxosPolicy,
     validate: async (inputs, context) =>
       (await import('../paxos/engine.js')).validatePaxosRuns(inputs, context),
     follow: async (input, context) => (await import('../paxos/engine.js')).followPaxosRun(input, context),
   },
   {
-    select: runsWith((input) => hasUnboundedSpec(input, ...observedSpecs)),
+    select: runsOf('raft-kit'),
     options: observedPolicy,
     validate: validateObservedRuns,
     follow: followObservedRun,
@@ -63,11 +66,7 @@ const engines: readonly TraceEngine[] = [
     follow: rejectFollowedSegment,
   },
   {
-    select: runsWith(
-      (input, { options }) =>
-        options.engine === 'window' ||
-        (hasUnboundedSpec(input, 'ReplicatedLog') && input.header?.order !== 'interval'),
-    ),
+    select: runsOf('log'),
     options: logPolicy,
     validate: validateLogRuns,
     follow: followLogRun,
@@ -86,38 +85,32 @@ const engines: readonly TraceEngine[] = [
   },
 ];
 
-/** Whether the header names one of the specifications, and no bounded model of it. */
-function hasUnboundedSpec({ header }: ClassifiedInput, ...specs: readonly string[]): boolean {
-  return header?.model === undefined && specs.includes(header?.spec ?? '');
-}
-
-/** Selects the accepted inputs. With `together` it adds the rest of their run, so that a damaged part is not left out. */
-function runsWith(
-  accepts: (input: ClassifiedInput, context: EngineContext) => boolean,
-): TraceEngine['select'] {
-  return (inputs, context) => {
-    const accepted = inputs.filter((input) => accepts(input, context));
+/** Selects a monitor's inputs. With `together` it adds the rest of their run, so that a damaged part is not left out. */
+function runsOf(monitor: Monitor): TraceEngine['select'] {
+  return (inputs, context, routes) => {
+    // With this option, the log's engine says why any other input does not fit it.
+    const takesAll = monitor === 'log' && context.options.engine === 'window';
+    const accepted = inputs.filter((input) => takesAll || routes.get(input)?.route.type === monitor);
     if (accepted.length === 0 || context.options.together !== true) return accepted;
     return inputs.filter(({ isSegment }) => isSegment !== true);
   };
 }
 
 /** @throws InputError `options` if a chosen engine rejects an option */
-async function chooseEngines(
+async function groupByEngine(
   inputs: Inputs,
   context: EngineContext,
 ): Promise<ReadonlyMap<TraceEngine, Inputs>> {
-  const withOwnModule = new Set<ClassifiedInput>();
+  const routes = new Map<ClassifiedInput, Routing>();
   for (const input of inputs)
-    if (input.header && (await chooseModule(input.header, context)).wins === true) withOwnModule.add(input);
-  const needsSpec = (input: ClassifiedInput): boolean =>
-    context.options.together === true ? withOwnModule.size > 0 : withOwnModule.has(input);
+    if (input.header) routes.set(input, await chooseRoute({ header: input.header, events: [] }, context));
+  // One file with a module of the user's keeps its whole run from the monitors.
+  if (context.options.together === true && routes.values().some(({ isOwn }) => isOwn)) routes.clear();
   const remaining = new Set(inputs);
   const chosen = new Map<TraceEngine, Inputs>();
   for (const engine of engines) {
     if (givenOptions(engine.options, 'decline', context.options).length > 0) continue;
-    const offered = [...remaining].filter((input) => engine.options.spec !== 'decline' || !needsSpec(input));
-    const selected = engine.select(offered, context);
+    const selected = engine.select([...remaining], context, routes);
     if (selected.length === 0) continue;
     assertSupported(engine.options, context.options);
     chosen.set(engine, selected);
@@ -138,7 +131,7 @@ export async function validateInputs(inputs: Inputs, context: EngineContext): Pr
     .map(({ path, nonTraceReason = '' }) => ({ file: path, reason: nonTraceReason }));
   const executions: TraceReport[] = [];
   const headers = new Map(inputs.map(({ path, header }) => [path, header]));
-  for (const [engine, selected] of await chooseEngines([...kept], context)) {
+  for (const [engine, selected] of await groupByEngine([...kept], context)) {
     const found = await engine.validate(selected, context);
     assertAccountedFor(selected, found);
     for (const report of found.executions) {
@@ -157,7 +150,7 @@ export async function followInput(
   context: EngineContext,
   following: Following,
 ): Promise<TraceReport> {
-  const [engine] = (await chooseEngines([input], context)).keys();
+  const [engine] = (await groupByEngine([input], context)).keys();
   if (engine === undefined) throw new Error('expected the last engine to take every input');
   const report = await engine.follow(input, context, following);
   return withIgnoredOptions(

@@ -11,7 +11,10 @@ const newName = 'MCObservedPaxosMembers';
 export const isAmbiguousModel = (name: string | undefined): boolean => name === oldName;
 
 /** Only the renamed model has these variables and this rule. */
-export function currentModelName(name: string | undefined, { header, events }: Trace): string | undefined {
+export function currentModelName(
+  name: string | undefined,
+  { header, events }: Pick<Trace, 'header' | 'events'>,
+): string | undefined {
   if (!isAmbiguousModel(name)) return name;
   const waived = JSON.stringify(header.constants.get('Waived') ?? []);
   const hasMembers = events.some(({ state }) => state.has('configured') || state.has('members'));

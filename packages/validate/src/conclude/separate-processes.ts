@@ -1,4 +1,5 @@
 // Processes that never hear of each other each conform alone, so a split brain passes unless their files are joined.
+import { remarkOn } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { EngineContext } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
@@ -28,14 +29,11 @@ export async function withSeparateProcesses(
       process,
     }));
     if (first.process === process) continue;
-    const check = {
-      kind: 'comparison',
-      name: `the order between ${first.file} and ${file}`,
-      status: 'waived',
-      waiver: 'unordered-processes',
-      reason:
-        'they hold one process each, but were checked separately. If they belong to one run, pass --together, or --per-directory for a run per directory',
-    } as const;
+    const check = remarkOn(
+      { kind: 'comparison', name: `the order between ${first.file} and ${file}` },
+      'unordered-processes',
+      'they hold one process each, but were checked separately. If they belong to one run, pass --together, or --per-directory for a run per directory',
+    );
     return reports.map((report) =>
       report.files[0] === file ? { ...report, unchecked: [...(report.unchecked ?? []), check] } : report,
     );

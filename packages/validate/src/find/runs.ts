@@ -1,17 +1,17 @@
 import { dirname, resolve } from 'node:path';
-import { createTargetChooser } from '../choose/choose-target.js';
+import { createTargetOpener } from '../choose/open-target.js';
 import type { ValidationContext } from '../context.js';
 import { eachExecution, loadMapping, type ReadOptions, type ReadResult } from '../run/executions.js';
 
-type TargetChooser = ReturnType<typeof createTargetChooser>;
+type TargetOpener = ReturnType<typeof createTargetOpener>;
 
-const choosers = new WeakMap<ValidationContext['options'], TargetChooser>();
+const openers = new WeakMap<ValidationContext['options'], TargetOpener>();
 
-/** The runs of one validation share its options, and so a chooser, which opens each specification once. */
-export function sharedTargetChooser(context: ValidationContext): TargetChooser {
-  const chooser = choosers.get(context.options) ?? createTargetChooser(context);
-  choosers.set(context.options, chooser);
-  return chooser;
+/** The runs of one validation share its options, and so an opener, which opens each specification once. */
+export function sharedTargetOpener(context: ValidationContext): TargetOpener {
+  const opener = openers.get(context.options) ?? createTargetOpener(context);
+  openers.set(context.options, opener);
+  return opener;
 }
 
 /** Groups files by the directory that directly contains them. A file that is listed twice counts once. */

@@ -14,12 +14,12 @@ import {
   traceReportFields,
   untriedPasses,
 } from '@synod/trace-validation/internal';
+import { stepBelowVote } from './below-vote.js';
 import { explain } from './explain.js';
 import { History } from './history.js';
-import { placeText } from './line-text.js';
 import type { Line } from './lines.js';
 import { LineMatcher, type MatcherSettings, type Violation } from './matcher.js';
-import { type Lane, type Merge, merge, mergeAllowingLuck, nodeLanes, recordedLanes } from './merge.js';
+import { type Lane, type Merge, merge, nodeLanes, recordedLanes } from './merge.js';
 import { failedPass } from './passes.js';
 import { type OpenedRun, rejection } from './rejection.js';
 import { divergenceReport } from './report.js';
@@ -36,8 +36,8 @@ export interface PaxosRun {
 export interface CheckedRun {
   readonly lines: RunLines;
   readonly merged: Merge;
-  /** Whether `merged` was found with AdoptsHighestVote waived. */
-  readonly allowsLuck: boolean;
+  /** As far as the module alone takes the lines. It differs from `merged` if they break VotesIncrease. */
+  readonly byModule: Merge;
   readonly cause?: Violation | undefined;
   readonly evidence?: readonly Line[] | undefined;
 }
@@ -88,18 +88,17 @@ function checkLines(
   options: PaxosOptions,
 ): TraceReport {
   lines.assertAcceptorsListed();
-  const match: OpenedRun['match'] = (order, excused) => mergeAllowingLuck(lines, order, options, excused);
+  const match: OpenedRun['match'] = (order, excused) =>
+    merge(lines, order, new LineMatcher(lines, options), excused);
   const lanes = lines.isUnordered ? nodeLanes(lines) : recordedLanes(trace, lines);
   let unreported: readonly [promise: Line, decision: Line] | undefined;
   const onDecided = (promise: Line, decision: Line): void => void (unreported ??= [promise, decision]);
-  const attempt = (settings: MatcherSettings): Merge =>
-    (trace.header.order === 'causal' ? failedPass(lines, lanes, settings) : undefined) ??
-    merge(lines, lanes, new LineMatcher(lines, { ...settings, onDecided }));
-  // Trying the stricter rule first lists a proposal as lucky only if the run does not conform with it.
-  const strict = attempt(options);
-  const lucky = strict.violations.find(({ rule }) => rule === 'AdoptsHighestVote');
-  const allowsLuck = lucky !== undefined;
-  const merged = allowsLuck ? attempt({ ...options, allowsLuck }) : strict;
+  const byModule =
+    (trace.header.order === 'causal' ? failedPass(lines, lanes, options) : undefined) ??
+    merge(lines, lanes, new LineMatcher(lines, { ...options, onDecided }));
+  const below = byModule.violations.length === 0 ? stepBelowVote(lines, byModule) : undefined;
+  const merged =
+    below === undefined ? byModule : merge(lines, lanes, refusing(below, new LineMatcher(lines, options)));
   const rejected = merged.violations.length === 0 ? undefined : rejection({ trace, lines, match }, merged);
   const misordered = trace.header.order === 'total' ? lines.lineOrder.warnings : orderWarnings(trace);
   const found: MatchReport = {
@@ -118,23 +117,27 @@ function checkLines(
   let report = concludeTrace(found, { uncompared, doubts, dropped: trace.header.dropped });
   if (report.verdict === 'conforms') {
     const history = new History(lines, merged);
-    const luck =
-      lucky &&
-      `${placeText(lucky.line)}: ${explain(lucky, new History(lines, strict)).message}. It could no longer be chosen, which is luck unless a leader adopts whole logs; --deny safe-by-luck forbids it`;
-    const unchecked = [
-      ...(report.unchecked ?? []),
-      ...uncheckedProperties(merged, history, luck, unreported),
-    ];
+    const unchecked = [...(report.unchecked ?? []), ...uncheckedProperties(merged, history, unreported)];
     report = { ...report, unchecked, situations: countSituations(history) };
   }
   options.onChecked?.(report, {
     lines,
     merged,
-    allowsLuck,
+    byModule,
     cause: rejected?.cause,
     evidence: rejected?.evidence,
   });
   return report;
+}
+
+function refusing(below: Line, matcher: LineMatcher): Pick<LineMatcher, 'take' | 'violationOf'> {
+  return {
+    take: (line) => line.index !== below.index && matcher.take(line),
+    violationOf: (line) =>
+      line.index === below.index
+        ? { line, rule: 'VotesIncrease', slotKey: line.key }
+        : matcher.violationOf(line),
+  };
 }
 
 /** A node flushes a line before it acts on it, so a run that conforms without its torn lines passes. */
@@ -147,7 +150,7 @@ function tornLines({ leftOut = [] }: Trace): readonly (typeof untriedPasses)[] {
 
 const auditWork = 20_000;
 
-/** With "clock", a failed pass is only listed, and a timeout does not cost the verdict. */
+/** With "clock", a failed pass is a doubt, and so is a timeout. */
 function audit(
   lines: RunLines,
   lanes: readonly Lane[],
@@ -157,7 +160,6 @@ function audit(
     const pass = failedPass(lines, lanes, settings, auditWork);
     if (pass === undefined) return [];
     const [cause] = pass.violations as [Violation];
-    if (cause.rule === 'AdoptsHighestVote') return audit(lines, lanes, { ...settings, allowsLuck: true });
     const history = new History(lines, pass);
     const divergence = divergenceReport(pass, cause, explain(cause, history), history, undefined);
     return [orderDependence({ divergence })];

@@ -138,7 +138,7 @@ function createFollower(lines: RunLines, settings: PaxosOptions): () => boolean 
       acceptorCapacity(lines),
     ].join();
     if (matcher === undefined || model !== needed) {
-      matcher = new LineMatcher(lines, { ...settings, allowsLuck: true, isGrowing: true });
+      matcher = new LineMatcher(lines, { ...settings, isGrowing: true });
       model = needed;
       matched = 0;
     }

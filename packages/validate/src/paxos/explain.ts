@@ -162,6 +162,16 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
       before,
       before.lastVotes(line).filter(({ value }) => value !== line.value),
     ),
+  VotesIncrease(line, before) {
+    const votes = line.action === 'PromiseAll' ? before.all('Accept') : before.lines('Accept', line.key);
+    const vote = highest(
+      [...votes].filter(({ node, groupId }) => node === line.node && groupId === line.groupId),
+    ) as Line;
+    return [
+      `it has voted in ballot ${vote.ballot.text}, and no report shows that it remembers that vote`,
+      [vote],
+    ];
+  },
   WasProposed: otherProposal,
   KeepsPromise: higherPromise,
   PromisesIncrease: higherPromise,

@@ -20,7 +20,8 @@ import type { PagedArray } from './storage/pager.js';
 export interface Violation {
   readonly line: Line;
   readonly rule: RuleName;
-  readonly conjunct: Conjunct;
+  /** Absent for a rule that the module does not decide. */
+  readonly conjunct?: Conjunct;
   /** The key of the slot in which it fails. Only for Configure and a report is that not the line's own. */
   readonly slotKey: number;
 }
@@ -28,8 +29,6 @@ export interface Violation {
 export interface MatcherSettings {
   readonly loadModel: ModelLoader;
   readonly search: SearchOptions;
-  /** Whether to waive AdoptsHighestVote. */
-  readonly allowsLuck?: boolean;
   /** Whether more lines may follow, so that the ballots of a slot cannot be ranked. */
   readonly isGrowing?: boolean;
   /** Whether only some slots' lines are taken, so that reports cannot be checked. */
@@ -290,14 +289,13 @@ export function acceptorCapacity({ acceptors }: RunLines): number {
 
 function moduleConstants(
   lines: RunLines,
-  { allowsLuck, isGrowing }: MatcherSettings,
+  { isGrowing }: MatcherSettings,
 ): { readonly [name: string]: TlaValue } {
   const { acceptors, phase1, phase2, firstBallot, waived } = lines.constants;
   const listed = ({ sets }: Quorums): TlaValue =>
     set(sets.map((quorum) => set(quorum.map((name) => acceptors.indexOf(name) + 1))));
-  // Correct programs can break VotesIncrease, so a run that does is only listed.
+  // `stepBelowVote` checks VotesIncrease, because the module's rule covers neither promises nor reports.
   const skipped = [...waived, 'VotesIncrease'];
-  if (allowsLuck === true) skipped.push('AdoptsHighestVote');
   if (!lines.actions.has('Request')) skipped.push('WasRequested');
   return {
     Acceptor: interval(1, isGrowing === true ? acceptorCapacity(lines) : lines.acceptors.size),

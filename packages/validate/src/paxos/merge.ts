@@ -5,7 +5,7 @@
 import { InputError } from '@synod/tla';
 import { type CausalReport, type Cut, orderEvents, type Trace } from '@synod/trace-validation/internal';
 import type { Line } from './lines.js';
-import { LineMatcher, type MatcherSettings, type Violation } from './matcher.js';
+import type { LineMatcher, Violation } from './matcher.js';
 import type { RunLines } from './run-lines.js';
 
 /** Lines that happened in this order. */
@@ -124,30 +124,6 @@ export function merge(
     for (let step = 0; step < matched; step++) yield lines.at(order.get(step));
   }
   return { lanes, cut, matched, stepOf: (index) => steps.get(index), taken, violations };
-}
-
-/** Merging this many lines again costs less than compiling the module again. */
-const shortRun = 200;
-
-/** Merges with AdoptsHighestVote waived. That needs a second model, so a short run first tries whether the rule refuses any line. */
-export function mergeAllowingLuck(
-  lines: RunLines,
-  lanes: readonly Lane[],
-  settings: MatcherSettings,
-  excused?: Line,
-): Merge {
-  if (lines.length <= shortRun) {
-    const strict = new LineMatcher(lines, settings);
-    const refusals = new Set<Violation['rule']>();
-    const take = (line: Line): boolean => {
-      const isTaken = strict.take(line);
-      if (!isTaken && line.action === 'Propose') refusals.add(strict.violationOf(line).rule);
-      return isTaken;
-    };
-    const merged = merge(lines, lanes, { take, violationOf: (line) => strict.violationOf(line) }, excused);
-    if (!refusals.has('AdoptsHighestVote')) return merged;
-  }
-  return merge(lines, lanes, new LineMatcher(lines, { ...settings, allowsLuck: true }), excused);
 }
 
 /** Whether the lanes put one line of an acceptor before another. Only clocks and intervals can split its lines. */

@@ -39,7 +39,9 @@ export function divergenceReport(
   const event = shown
     .flatMap(({ events }) => events)
     .find(({ index }) => index === line.index) as EventReport;
-  const next = [{ event, kind: 'action', message, conjuncts: [conjunct], possible: [] }] as const;
+  const next = [
+    { event, kind: 'action', message, conjuncts: conjunct ? [conjunct] : [], possible: [] },
+  ] as const;
   const divergence = singlePrefixDivergence(total, next, shown);
   // Without the order of the merge, a vote could be listed above its proposal.
   const behaviour = shown
@@ -94,7 +96,9 @@ function assessSafety(
       reason: `${outcomeText(invalid)}, which no client requested; ${kept}`,
     };
   // Other rules can be waived too, but that is rarely the remedy.
-  const isOptional = rule === 'PromisesIncrease' || rule === 'PromisedByQuorum';
+  const isOptional = ['PromisesIncrease', 'PromisedByQuorum', 'AdoptsHighestVote', 'VotesIncrease'].includes(
+    rule,
+  );
   const advice = `. If the program breaks this rule by design, add "Waived": ["${rule}"] to the constants`;
   return { property: 'agreement', lost: false, reason: `${kept}${isOptional ? advice : ''}` };
 }

@@ -1,4 +1,4 @@
-// What reports say about the rules. Only the TLA+ modules decide whether one holds.
+// What reports say about the rules. The TLA+ modules decide whether one holds, except for `stepBelowVote`.
 
 interface RuleDescription {
   readonly requirement: string;
@@ -24,6 +24,7 @@ export type RuleName =
   | 'ReportsHighestVote'
   | 'PromisedByQuorum'
   | 'AdoptsHighestVote'
+  | 'VotesIncrease'
   | 'ConfigurationAgreement'
   | 'OneConfigurationPerBallot'
   | 'NoOutdatedQuorum'
@@ -123,12 +124,19 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
     dependsOn: 'other nodes',
     isWaivable: true,
   },
-  // A run that breaks only this rule is matched again without it, and listed.
   AdoptsHighestVote: {
     requirement: 'a proposer adopts the highest vote in its quorum of promises (Paxos Made Simple, P2c)',
-    loggingHint: '',
+    loggingHint:
+      "the client's value is logged instead of the one that is sent; a vote is logged before it is durable",
     dependsOn: 'other nodes',
-    isWaivable: false,
+    isWaivable: true,
+  },
+  VotesIncrease: {
+    requirement:
+      'a vote is a promise: an acceptor neither promises nor votes below its own vote, unless its reports show that it remembers the vote',
+    loggingHint: `a rejection is logged as a promise; a vote is logged before it is durable; ${misordered}`,
+    dependsOn: 'own lines',
+    isWaivable: true,
   },
   ConfigurationAgreement: configurationRule('all nodes use the same acceptors for a slot'),
   OneConfigurationPerBallot: configurationRule('a ballot has one set of acceptors in each slot'),

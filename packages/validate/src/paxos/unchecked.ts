@@ -1,23 +1,20 @@
 import { Checklist, type Remark, type Unchecked } from '@synod/checklist/internal';
-import { type History, highest, isBelow } from './history.js';
+import type { History } from './history.js';
 import { placeText, sentence } from './line-text.js';
-import { type Action, isAcceptorLine, isSlotLine, type Line } from './lines.js';
+import { type Action, isSlotLine, type Line } from './lines.js';
 import type { Merge } from './merge.js';
 
 /**
  * What a conforming run has no evidence for.
  *
- * @param luck describes the first proposal that breaks AdoptsHighestVote
  * @param unreported the first promise whose report is right only because of its acceptor's decision
  */
 export function uncheckedProperties(
-  merged: Merge,
+  { lanes }: Merge,
   history: History,
-  luck: string | undefined,
   unreported: readonly [promise: Line, decision: Line] | undefined,
 ): readonly Unchecked[] {
   const { constants, actions, silentAcceptors, unlisted, reports } = history.run;
-  const { lanes } = merged;
   const checklist = new Checklist();
   const list = (name: string, waiver: Remark, reason?: string): void => {
     const check = { kind: 'comparison', name } as const;
@@ -27,7 +24,8 @@ export function uncheckedProperties(
   const lacks = (action: Action): boolean => !actions.has(action);
   if (lacks('Decide')) list('the decisions', 'nothing-to-check', 'no Decide lines');
   if (lacks('Request')) list('the validity of the values', 'not-recorded', 'no Request lines');
-  for (const rule of constants.waived) list(`the rule ${rule}`, 'waived-rule');
+  for (const rule of constants.waived)
+    list(`the rule ${rule}`, 'waived-rule', `the header has "Waived": ["${rule}"]`);
   for (const acceptor of silentAcceptors)
     list(`the acceptor ${acceptor}`, 'not-recorded', 'it logged no promise or vote');
   for (const node of unlisted.keys())
@@ -38,9 +36,6 @@ export function uncheckedProperties(
     );
   if (lanes.length > 1 && lanes.every(({ needs }) => needs === undefined))
     list('the order across nodes', 'unordered-nodes');
-  const doubt = stepBelowVote(merged, history);
-  if (doubt !== undefined) list('the rule VotesIncrease', 'vote-is-no-promise', doubt);
-  if (luck !== undefined) list('the rule AdoptsHighestVote', 'safe-by-luck', luck);
   if (reports.logged > 0 && reports.missing > 0)
     list(
       'the reports of some promises',
@@ -92,31 +87,6 @@ function lateStart({ configurations }: History): string | undefined {
       if (previous?.line.valueId === line.valueId && known.join() !== acceptors.join())
         return `${sentence(line)} (${placeText(line)}), and ${previous.line.node} from slot ${previous.start} (${placeText(previous.line)}). That is right only if ${line.node} skipped the slots between`;
     }
-  }
-  return undefined;
-}
-
-/** A correct acceptor that does not treat its vote as a promise logs the same as one that has forgotten the vote. */
-function stepBelowVote({ taken, stepOf }: Merge, history: History): string | undefined {
-  const { run } = history;
-  /** For each acceptor of each group, the line of its highest vote in any slot, counting from 1. */
-  const highestVotes = run.createArray();
-  for (const line of taken()) {
-    if (!isAcceptorLine(line)) continue;
-    const { action, node, groupId, key, index } = line;
-    const acceptor = run.acceptorKey(groupId, node);
-    const top = highestVotes.get(acceptor) === 0 ? line : run.at(highestVotes.get(acceptor) - 1);
-    if (!isBelow(line, top)) {
-      if (action === 'Accept') highestVotes.set(acceptor, index + 1);
-      continue;
-    }
-    const isRepeat = !history.lines(action, key).some((first) => first.index === index);
-    const earlier = history
-      .lines('Accept', key)
-      .filter((own) => own.node === node && stepOf(own.index) < stepOf(index));
-    const vote = action === 'PromiseAll' ? top : highest(earlier);
-    if (!isRepeat && vote !== undefined && isBelow(line, vote))
-      return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). That is safe only if it still reports the higher vote`;
   }
   return undefined;
 }

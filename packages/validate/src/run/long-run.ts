@@ -5,9 +5,9 @@ import {
   type StreamValidator,
   type TraceEvent,
   type TraceReport,
+  watchDecisions,
 } from '@synod/trace-validation/internal';
-import type { EngineChoice } from '../choose/choose-target.js';
-import { watchDecisions } from '../conclude/decisions.js';
+import type { EngineChoice } from '../choose/open-target.js';
 import { watchDeviation } from '../conclude/safe-deviation.js';
 import { reportOptions, suspicionListener, type ValidationContext } from '../context.js';
 import { createArchive } from './event-archive.js';

@@ -6,10 +6,10 @@ import {
   streamMappedBatches,
   type TraceReport,
   type TraceSource,
+  watchDecisions,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
-import { type Target, withCfg } from '../choose/choose-target.js';
-import { watchDecisions } from '../conclude/decisions.js';
+import { type Target, withCfg } from '../choose/open-target.js';
 import {
   type EngineContext,
   type Findings,
@@ -20,7 +20,7 @@ import {
 } from '../context.js';
 import { inputFinder, nonTraceCodes } from '../find/inputs.js';
 import { groupRotatedLogs, type RotatedLog } from '../find/rotated-logs.js';
-import { sharedTargetChooser } from '../find/runs.js';
+import { sharedTargetOpener } from '../find/runs.js';
 import type { Settings } from '../options.js';
 import type { SkippedFile } from '../result.js';
 import { createArchive } from './event-archive.js';
@@ -59,7 +59,7 @@ export async function validatePartitionedLogs(
 ): Promise<Findings> {
   const mapping = context.mapping as Mapping;
   const inputAt = inputFinder(inputs);
-  const choice = await sharedTargetChooser(context)({ header: mapping.header, events: [], warnings: [] });
+  const choice = await sharedTargetOpener(context)({ header: mapping.header, events: [], warnings: [] });
   const all: TraceReport[] = [];
   const executions: TraceReport[] = [];
   const skipped: SkippedFile[] = [];

@@ -13,7 +13,7 @@ import {
 import { isAmbiguousModel } from '../choose/renamed-model.js';
 import type { EngineContext } from '../context.js';
 import { type ClassifiedInput, inputFinder } from '../find/inputs.js';
-import { sharedTargetChooser } from '../find/runs.js';
+import { sharedTargetOpener } from '../find/runs.js';
 import {
   explainFailure,
   type ReadFailure,
@@ -115,7 +115,7 @@ async function shouldStream(inputs: Inputs, context: EngineContext, reading: Rea
   const models = new Set(inputs.flatMap((input) => input.header?.model ?? []));
   const model = models.size === 1 ? [...models][0] : undefined;
   try {
-    const { target } = await sharedTargetChooser(context)({
+    const { target } = await sharedTargetOpener(context)({
       header: { ...header, model },
       events: [],
       warnings: [],

@@ -10,9 +10,9 @@ import {
   type Trace,
   type TraceReport,
   traceReportFields,
+  withUncheckedDecisions,
 } from '@synod/trace-validation/internal';
-import { withCfg } from '../choose/choose-target.js';
-import { withUncheckedDecisions } from '../conclude/decisions.js';
+import { withCfg } from '../choose/open-target.js';
 import { FileSpans } from '../conclude/file-spans.js';
 import { withSafeDeviation } from '../conclude/safe-deviation.js';
 import {
@@ -23,7 +23,7 @@ import {
   type ValidationContext,
 } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
-import { sharedTargetChooser } from '../find/runs.js';
+import { sharedTargetOpener } from '../find/runs.js';
 import { separateNonTraces } from '../find/trace-files.js';
 import type { Settings } from '../options.js';
 import type { Execution, ReadFailure } from './executions.js';
@@ -81,7 +81,7 @@ async function validateExecution(
   const { files, trace } = execution;
   host.beforeMatching?.();
   progress(`${files.join(', ')}: ${eventCount(trace)} events`);
-  const choice = await sharedTargetChooser(context)(trace).catch(asInputError);
+  const choice = await sharedTargetOpener(context)(trace).catch(asInputError);
   if (choice instanceof InputError) {
     if (selectsTarget(options)) throw choice;
     return unreadableReport(traceReportFields(files, trace), choice, defaultEngine(options));
@@ -111,7 +111,7 @@ async function validateExecution(
 /** Returns an error that fails the command, and throws one that is met while reading. */
 async function validateStream(run: RunStream, context: ValidationContext): Promise<TraceReport | InputError> {
   const { files, log, batches } = run;
-  const choice = await sharedTargetChooser(context)({ ...log, events: [] }).catch(asInputError);
+  const choice = await sharedTargetOpener(context)({ ...log, events: [] }).catch(asInputError);
   if (!(choice instanceof InputError)) {
     if (choice.engine === 'tlc') throw new Error('expected a trace for TLC to be read whole');
     return withCfg(await validateLongRun(run, choice, context), choice);

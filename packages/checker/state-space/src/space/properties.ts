@@ -1,12 +1,9 @@
 import type { Engine, Lowered } from '@synod/compiler';
-import { isPureLiveness, isSkipWarning, readsTlcGet, withContext } from '@synod/compiler/internal';
+import { isPureLiveness, readsTlcGet } from '@synod/compiler/internal';
 import { EvaluationError, InputError } from '@synod/tla';
 import { monitorOf } from './progression.js';
 import type { SpaceProperty } from './state-space.js';
 import { Stopwatch } from './stopwatch.js';
-
-/** By property, because a long trace replaces its engine. */
-const evaluationWarnings = new WeakMap<object, Map<string, string>>();
 
 /**
  * The properties of a compiled specification, evaluated by state ID.
@@ -22,8 +19,6 @@ export function engineProperties(
   const before = new Int32Array(engine.width);
   return engine.properties.map(({ name, initial, always, step }, index): SpaceProperty => {
     const parts = lowered.properties[index] as Lowered['properties'][number];
-    const warnings = evaluationWarnings.get(parts) ?? new Map<string, string>();
-    evaluationWarnings.set(parts, warnings);
     const { monitor, remainder } = temporalParts(parts, engine, lowered, words);
     const formula = `the property ${name}`;
     return {
@@ -36,19 +31,14 @@ export function engineProperties(
           // Every behaviour may stutter, and TLC does not evaluate the action on a stuttering step either.
           if (from === to) return true;
           before.set(words(from));
-          return withContext({ warnings }, () => step(before, 0, words(to), 0));
+          return step(before, 0, words(to), 0);
         }),
       monitor: monitor && {
         ...monitor,
         start: stopwatch.timed(formula, monitor.start),
         next: stopwatch.timed(formula, monitor.next),
       },
-      get remainder(): SpaceProperty['remainder'] {
-        const skipped = [...warnings.values()].find(isSkipWarning);
-        if (skipped === undefined) return remainder;
-        const reason = [remainder?.reason ?? [], skipped].flat().join('; ');
-        return { waiver: remainder?.waiver ?? 'skipped-evaluation', reason };
-      },
+      remainder,
     };
   });
 }
@@ -77,7 +67,7 @@ function temporalParts(
     const formula = behaviour?.liveness.find((property) => property.name === name)?.formula;
     const monitor = behaviour && formula && monitorOf(formula, behaviour.atoms, words);
     if (monitor?.isComplete === true) return { monitor };
-    const reason = `a finite trace cannot decide ${monitor ? 'all of ' : ''}it (${place}); "synod explore" checks it`;
+    const reason = `a finite trace cannot decide ${monitor ? 'all of ' : ''}it (${place}); "synod check" of the model does`;
     return { monitor, remainder: { waiver: 'finite-trace', reason } };
   } catch (error) {
     if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;

@@ -1,5 +1,5 @@
 // With "order": "clock", the search for an order decides the verdict. The passes only add to its report.
-import { Checklist } from '@synod/checklist/internal';
+import { remarkOn } from '@synod/checklist/internal';
 import { type Deadline, type StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { Doubt } from '../report/doubts.js';
@@ -104,10 +104,8 @@ function orderDoubt(
 }
 
 function withDoubt<Found extends StreamedRun>(run: Found, doubt: Doubt): Found {
-  const checklist = new Checklist();
-  checklist.add({ kind: 'comparison', name: doubt.name });
-  checklist.remark({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
-  const unchecked = [...(run.report.unchecked ?? []), ...checklist.conclude().unchecked];
+  const check = remarkOn({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
+  const unchecked = [...(run.report.unchecked ?? []), check];
   const doubts = [...(run.evidence?.doubts ?? []), doubt];
   return { ...run, report: { ...run.report, unchecked }, evidence: { ...run.evidence, doubts } };
 }

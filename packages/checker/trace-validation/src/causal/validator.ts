@@ -169,7 +169,8 @@ export function combinePasses<Run extends Pick<StreamedRun, 'report'>>(...runs: 
   const warnings = union((report) => report.warnings, String);
   const unchecked = union(
     (report) => report.unchecked,
-    ({ kind, name, waiver }) => `${kind} ${kind === 'comparison' ? waiver : name}`,
+    ({ kind, name, waiver }) =>
+      `${kind} ${waiver} ${kind === 'comparison' && waiver !== undefined ? '' : name}`,
   );
   return {
     ...worse,

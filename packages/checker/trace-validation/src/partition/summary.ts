@@ -100,7 +100,8 @@ export class Summary {
     this.#reordered ??= reordered;
     if (safety !== undefined && !(result instanceof InputError) && result.validation.outcome.conforms)
       this.#addSafety(safety);
-    if (verdict === 'conforms' && invariants.length === 0) this.hasCleanEvidence = true;
+    const standsForOthers = safety?.held.every(({ isPerRun }) => isPerRun !== true) ?? true;
+    if (verdict === 'conforms' && invariants.length === 0 && standsForOthers) this.hasCleanEvidence = true;
     return { verdict, matched, problems: invariants.map((problem) => this.#problemLike(problem, key)) };
   }
 
@@ -175,9 +176,10 @@ export class Summary {
 
   /** An invariant has held only if it has in every instance. */
   #addSafety(safety: SafetyResult): void {
-    const held = (this.#safety ?? safety).held.filter(({ kind, name }) =>
-      safety.held.some((other) => other.kind === kind && other.name === name),
-    );
+    const held = (this.#safety ?? safety).held.flatMap((known) => {
+      const own = safety.held.find(({ kind, name }) => kind === known.kind && name === known.name);
+      return own === undefined ? [] : { ...known, remainder: known.remainder ?? own.remainder };
+    });
     this.#safety = { ...safety, held };
   }
 

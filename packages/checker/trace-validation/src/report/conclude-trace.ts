@@ -100,10 +100,7 @@ export function concludeTrace(
     checklist.remark(check, 'coarse-times');
   }
   if (isMatched && actions !== undefined) waiveDroppedGuards(checklist, space ?? {}, 'any', actions);
-  for (const check of isMatched ? droppedChecks({ dropped }) : []) {
-    checklist.add(check);
-    checklist.remark(check, 'dropped-value', check.reason);
-  }
+  if (isMatched) checklist.addUnchecked(droppedChecks({ dropped }));
   if (isMatched) recordDoubts(checklist, doubts);
   const unused = recordUnused(checklist, match);
   const safety = found && withoutDoubtfulViolations(found, match, match.order === 'total' && byTime !== true);

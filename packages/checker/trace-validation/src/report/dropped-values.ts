@@ -1,4 +1,4 @@
-import { reasonFor, type Unchecked } from '@synod/checklist/internal';
+import { remarkOn, type Unchecked } from '@synod/checklist/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { droppedPaths, isExtraField } from '@synod/tla/internal';
@@ -10,7 +10,7 @@ const extraFieldPrefix = 'the extra field';
 
 const isExtra = (key: string): boolean => key.startsWith(extraFieldPrefix);
 
-/** Counts values and extra fields separately, so that the fields cannot hide a value from `--deny all`. */
+/** Counts values and extra fields separately, so that the fields cannot hide a value. */
 const countAlike = (keys: readonly string[], key: string): number =>
   keys.filter((other) => isExtra(other) === isExtra(key)).length;
 
@@ -22,18 +22,21 @@ export function noteDropped(dropped: Map<string, Place>, line: unknown, place: P
   });
 }
 
-/** Lists the values that a program passed to the recorder or a matcher, but that its trace lacks. */
+/**
+ * Lists what a program passed to the recorder or a matcher, but its trace lacks. An extra field is the same doubt as an
+ * unknown field of a trace file. A value would match anything, so no allowance accepts it.
+ */
 export function droppedChecks({ dropped = [] }: Pick<TraceHeader, 'dropped'>): readonly Unchecked[] {
   const places = [...new Map(dropped.flatMap((ofFile) => [...ofFile]))];
   const groups = [places.filter(([key]) => !isExtra(key)), places.filter(([key]) => isExtra(key))];
   return groups.flatMap((group) =>
-    group.slice(0, maxListed + 1).map(([key, { file, line }], index) => ({
-      kind: 'comparison',
-      name: checkName(key, index),
-      status: 'waived',
-      waiver: 'dropped-value',
-      reason: `${whyDropped(key)}${line === undefined ? '' : ` (${file}:${line})`}`,
-    })),
+    group.slice(0, maxListed + 1).map(([key, { file, line }], index): Unchecked => {
+      const check = { kind: 'comparison', name: checkName(key, index) } as const;
+      const reason = `${whyDropped(key)}${line === undefined ? '' : ` (${file}:${line})`}`;
+      return isExtra(key)
+        ? remarkOn(check, 'skipped-lines', reason)
+        : { ...check, status: 'undecided', reason };
+    }),
   );
 }
 
@@ -43,7 +46,8 @@ function checkName(key: string, index: number): string {
 }
 
 function whyDropped(key: string): string {
-  if (!isExtra(key)) return reasonFor('dropped-value');
+  if (!isExtra(key))
+    return 'it was undefined or not plain data, so the trace lacks it. Record a TLA+ value, or omit the field';
   if (key === `${extraFieldPrefix} order`) return 'the recorder writes only "clock" or "causal"';
   if (key === `${extraFieldPrefix} header.order`)
     return 'the file was begun with "clock", so the run counts as "clock". Start new files to use "causal"';

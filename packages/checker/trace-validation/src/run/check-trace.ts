@@ -12,6 +12,7 @@ import type { AuditRequest } from '../causal/audit.js';
 import { eventCount } from '../events.js';
 import { reportInstances } from '../partition/validator.js';
 import { batchesOf } from '../read/parser.js';
+import { withUncheckedDecisions } from '../report/decisions.js';
 import type { TraceReport } from '../report/report.js';
 import { settleReport } from '../report/settle-report.js';
 import type { InvariantOptions } from '../safety/invariants.js';
@@ -74,7 +75,7 @@ export function decideTrace(
   needsGraph = false,
 ): CheckedTrace {
   const { report: found, result } = reporterOf(trace)(trace, { model, files, options }, { needsGraph });
-  const report = settleReport(found, options);
+  const report = settleReport(withUncheckedDecisions(found, trace), options);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
@@ -107,7 +108,8 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
-  return settleReport(reportInMemory(trace, { model, files, options }), options);
+  const found = reportInMemory(trace, { model, files, options });
+  return settleReport(withUncheckedDecisions(found, trace), options);
 }
 
 /** Like `reportTrace`, before `settleReport`. */

@@ -46,6 +46,8 @@ export interface SafetyResult {
 interface HeldCheck extends Pick<SpaceProperty, 'remainder'> {
   readonly kind: 'invariant' | 'property';
   readonly name: string;
+  /** Whether it takes a search of its own, which a `SharedSearch` does not make. */
+  readonly isPerRun?: boolean;
 }
 
 /** Invariants that held, for `SafetyResult.held`. */
@@ -84,7 +86,7 @@ export function checkSafety(matched: RunValidation, options: InvariantOptions): 
     if (problems === undefined) return { problems: [...first, ...unsupported], held: [], lacksProperties };
     const evaluated = [
       ...heldInvariants(invariants.map(({ name }) => name)),
-      ...properties.map(({ name, remainder }): HeldCheck => ({ kind: 'property', name, remainder })),
+      ...properties.map((property) => heldProperty(property, validation, options)),
     ];
     const held = evaluated.filter(
       ({ name }) => problems.length === 0 || !evaluator.findings.failedNames.has(name),
@@ -95,6 +97,27 @@ export function checkSafety(matched: RunValidation, options: InvariantOptions): 
     const problem = uncheckedInvariants(evaluator.names, error.message, place, evaluator.propertyNames);
     return { problems: [problem, ...unsupported], held: [], lacksProperties };
   }
+}
+
+/** A property that is a state predicate constrains only the initial state. That is no doubt if it stays true. */
+function heldProperty(
+  { name, initial: holds, remainder }: SpaceProperty,
+  validation: RunValidation,
+  options: SearchOptions,
+): HeldCheck {
+  const check = { kind: 'property', name } as const;
+  // The states before a checkpoint are gone.
+  const isWhole = validation.from === undefined && validation.archive === undefined;
+  if (remainder?.waiver !== 'initial-states-only' || holds === undefined || !isWhole)
+    return { ...check, remainder };
+  const { progress: _, ...run } = validation;
+  const evaluator = new SafetyEvaluator([{ name, holds }], []);
+  const [problem] = interruptible(options.expired, () => findProblems(run, evaluator, options, {}));
+  if (problem === undefined) return { ...check, isPerRun: true };
+  const finding = problem.status === 'violated' ? 'is false' : 'may be false';
+  const place = problem.line === undefined ? '' : ` (${problem.file}:${problem.line})`;
+  const reason = `it ${finding} in a later state${place}, but ${remainder.reason}`;
+  return { ...check, remainder: { ...remainder, reason } };
 }
 
 /** The space in which to evaluate the properties. */

@@ -104,9 +104,6 @@ function liftProperty(
   };
   return {
     ...property,
-    get remainder() {
-      return property.remainder;
-    },
     initial: initial && ((state) => initial(originalOf(state))),
     always: (always ?? monitor) && holds,
     step: step && ((from, to) => step(originalOf(from), originalOf(to))),

@@ -1,7 +1,6 @@
 import { Checklist, type Unchecked } from '@synod/checklist/internal';
 import { counted } from '@synod/tla/internal';
 import type { CoveredRange } from '@synod/trace-validation/internal';
-import { outOfReach } from './classes.js';
 
 /** The properties that a configuration's verdict does not cover. An `undecided` one makes it inconclusive. */
 export function uncheckedProperties({
@@ -20,18 +19,13 @@ export function uncheckedProperties({
     else if (status === 'nothing-to-check') {
       const reason =
         skipped === 0 ? 'nothing to check' : `only ${counted(skipped, 'case')} that the files cannot decide`;
-      checklist.remark(check, 'nothing-to-check', `${reason} ${where}`);
+      checklist.remark(check, 'not-recorded', `${reason} ${where}`);
     } else checklist.leaveUndecided(check, 'this version of Synod does not know the class: use a later one');
   }
   if (omitted !== undefined) {
     const check = { kind: 'property', name: 'the end of the traces' } as const;
     checklist.add(check);
     checklist.remark(check, 'after-prefix', `the files of ${omitted.members.join(', ')} end early ${where}`);
-  }
-  for (const { subject, reason } of outOfReach) {
-    const check = { kind: 'property', name: subject } as const;
-    checklist.add(check);
-    checklist.remark(check, 'out-of-reach', reason);
   }
   return checklist.conclude().unchecked;
 }

@@ -12,6 +12,7 @@ import {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import type { ValidationContext } from '../../context.js';
+import { requiresIncreasingVotes } from '../below-vote.js';
 import { type CheckedRun, checkRun, type PaxosOptions, type PaxosRun } from '../check-run.js';
 import { indexesOf, type Lane } from '../merge.js';
 import { paxosView } from '../view.js';
@@ -44,11 +45,13 @@ export function claimOf(run: PaxosRun, settings: PaxosOptions, { host }: Validat
   return { report, orders, view };
 }
 
-function ordersOf(trace: Trace, report: TraceReport, { merged, allowsLuck }: CheckedRun): readonly Order[] {
-  // A safe run may break these two rules. TLC skips one only if the report lists it, or is no pass.
-  const isVoteNoPromise = report.unchecked?.some(({ waiver }) => waiver === 'vote-is-no-promise') === true;
-  const skipped = allowsLuck ? ['AdoptsHighestVote'] : [];
-  if (isVoteNoPromise || report.verdict !== 'conforms') skipped.push('VotesIncrease');
+function ordersOf(
+  trace: Trace,
+  report: TraceReport,
+  { lines, byModule: merged }: CheckedRun,
+): readonly Order[] {
+  // The kit decides this rule outside the module, so TLC can confirm it only for a pass.
+  const skipped = report.verdict === 'conforms' && requiresIncreasingVotes(lines) ? [] : ['VotesIncrease'];
   const logs = new ProcessLogs(report.files).add(trace.header.order === 'causal' ? trace.events : []);
   const encode = runEncoder(trace, skipped, merged.causal ? 1 : logs.processes.length + 1);
   const order = (lanes: readonly Lane[], rejected?: Cut): Order => ({
@@ -62,7 +65,7 @@ function ordersOf(trace: Trace, report: TraceReport, { merged, allowsLuck }: Che
     const own = Array.from(passOf(logs.open(), process), (event) => indexes.get(event));
     return { process: undefined, length: own.length, indexAt: (position) => own[position] as number };
   };
-  if (report.verdict === 'conforms')
+  if (merged.violations.length === 0)
     return [order(merged.lanes), ...logs.processes.map((process) => order([pass(process)]))];
   return [
     merged.causal ? order([pass(merged.causal.observer)], [merged.matched]) : order(merged.lanes, merged.cut),

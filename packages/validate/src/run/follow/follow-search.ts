@@ -8,9 +8,9 @@ import {
   type TraceEvent,
   type TraceReport,
   type TraceStream,
+  watchDecisions,
 } from '@synod/trace-validation/internal';
-import { createTargetChooser, type Target, withCfg } from '../../choose/choose-target.js';
-import { watchDecisions } from '../../conclude/decisions.js';
+import { createTargetOpener, type Target, withCfg } from '../../choose/open-target.js';
 import { withSafeDeviation } from '../../conclude/safe-deviation.js';
 import {
   type EngineContext,
@@ -33,7 +33,7 @@ export async function followSearch(
 ): Promise<TraceReport> {
   const stream = await openTraceStream(context.mapping, sourceOf(input));
   const { header } = stream;
-  const choice = await createTargetChooser(context)({ header, events: [], warnings: [] });
+  const choice = await createTargetOpener(context)({ header, events: [], warnings: [] });
   const { target, engine } = choice;
   if (target === undefined)
     throw new InputError('options', '--follow requires a state graph or a model: specify one');

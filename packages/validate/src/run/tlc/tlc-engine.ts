@@ -27,7 +27,7 @@ import {
   toBatches,
   validateEachWithTlc,
 } from '@synod/trace-validation/node/internal';
-import type { Target, TlcChoice } from '../../choose/choose-target.js';
+import type { Target, TlcChoice } from '../../choose/open-target.js';
 import { remainingSeconds, reportOptions, type ValidationContext } from '../../context.js';
 import type { Execution } from '../executions.js';
 import { asInputError } from '../run-stream.js';

@@ -54,7 +54,6 @@ export function annotations(reports: readonly TraceReport[], root: string = work
       ...listedRuns(report).flatMap(divergenceAnnotation),
       ...reasonAnnotation(report),
       ...warningAnnotations(report),
-      ...missingCfgAnnotation(report),
     ])
     .flatMap(({ level, place, title, text, conjuncts = [] }) => {
       const places = [place];
@@ -96,13 +95,6 @@ function warningAnnotations(report: TraceReport): readonly Annotation[] {
         }),
       ),
   ];
-}
-
-/** The action's input `invariants` asks for them by default, so a pass without them must be seen. */
-function missingCfgAnnotation(report: TraceReport): readonly Annotation[] {
-  const missing = uncheckedOf(report).filter(({ kind, waiver }) => kind === 'cfg' && waiver === 'no-module');
-  const title = `${specText(report)}: invariants were not checked`;
-  return uncheckedLines(missing).map((text) => ({ level: 'warning', place: fileOf(report), title, text }));
 }
 
 function divergenceAnnotation(report: TraceReport): readonly Annotation[] {

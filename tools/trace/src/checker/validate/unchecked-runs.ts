@@ -1,6 +1,6 @@
 // The `not checked` lines of several runs.
 import { dirname } from 'node:path';
-import { type Remark, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
+import { type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { escapeInvisible, filesText } from '@synod/conformance/text/internal';
 import { uncheckedOf } from '@synod/validate/internal';
@@ -34,21 +34,17 @@ function runName({ files: [file = ''], covered }: TraceReport, perDirectory: boo
 function linesOf(report: TraceReport, run: string): readonly Line[] {
   const checks = uncheckedOf(report);
   return checks.flatMap((check) => {
-    // Each waived rule has its own count.
-    const listed =
-      check.waiver === 'waived-rule' ? [check] : checks.filter(({ reason }) => reason === check.reason);
+    const listed = checks.filter(({ reason }) => reason === check.reason);
     return listed[0] === check ? uncheckedLines(listed).map((text) => ({ run, text, check })) : [];
   });
 }
 
-/** With these waivers, another name or reason is another finding. */
-const unlikeWaivers: ReadonlySet<Remark> = new Set(['waived-rule', 'order-dependent']);
-
-/** A waived comparison cites the nodes, lines and ballots of its run in either its name or its reason. */
+/** A remark on a comparison cites the nodes, lines and ballots of its run in either its name or its reason. */
 function isAlike(a: Unchecked, b: Unchecked): boolean {
-  const waiver = a.waiver ?? a.deniedWaiver;
-  if (waiver === undefined || waiver !== (b.waiver ?? b.deniedWaiver)) return false;
-  if (a.kind !== 'comparison' || b.kind !== 'comparison' || unlikeWaivers.has(waiver)) return false;
+  if (a.kind !== 'comparison' || b.kind !== 'comparison' || a.waiver !== b.waiver || a.status !== b.status)
+    return false;
+  // With these, another name or reason is another finding.
+  if (a.waiver === 'order-dependent' || (a.waiver === undefined && a.status === 'undecided')) return false;
   return a.name === b.name || a.reason === b.reason;
 }
 

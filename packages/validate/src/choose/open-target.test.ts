@@ -4,7 +4,7 @@ import { reportTrace } from '@synod/trace-validation/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { searchOptions } from '../context.js';
 import { type Execution, readExecutions } from '../run/executions.js';
-import { createTargetChooser, type Target } from './choose-target.js';
+import { createTargetOpener, type Target } from './open-target.js';
 
 const root = join(import.meta.dirname, '../../../..');
 const options = { shrink: true, suggestHidden: true };
@@ -15,7 +15,7 @@ describe('a diverging trace', () => {
   beforeAll(async () => {
     const file = join(root, 'traces/executions/consensus-two-values.ndjson');
     [execution] = (await readExecutions([file], {})) as [Execution];
-    const choice = await createTargetChooser({
+    const choice = await createTargetOpener({
       options: { engine: 'graph' },
       search: searchOptions({}),
       progress: () => {},

@@ -1,10 +1,10 @@
 // Paxos.tla has no action for a decision, so a run conforms whatever it decides, unless its events observe `chosen`.
-import {
-  type EventPayload,
-  observationJson,
-  type Trace,
-  type TraceReport,
-} from '@synod/trace-validation/internal';
+import { remarkOn, type Unchecked } from '@synod/checklist/internal';
+import { observationJson } from '../events.js';
+import type { EventPayload, Trace } from '../trace.js';
+import type { TraceReport } from './report.js';
+
+const decisions = { kind: 'decisions', name: 'decisions' } as const;
 
 /** Notices whether the events of a Paxos run have its decisions checked. */
 export interface DecisionWatch {
@@ -32,16 +32,18 @@ export function watchDecisions({ spec, format }: Trace['header']): DecisionWatch
     },
     amend(report) {
       if (!applies || report.verdict !== 'conforms' || (hasDecision && !maySupplyVote)) return report;
-      const reason = hasDecision
-        ? 'an event without an action may match a vote that was never logged; add "step": false to each decision'
-        : `the trace has none; record each as {"step":false,"derived":${exampleFor(report)}}`;
-      const check = {
-        kind: 'decisions',
-        name: 'decisions',
-        status: 'waived',
-        waiver: 'no-decisions',
-        reason,
-      } as const;
+      const check: Unchecked = hasDecision
+        ? {
+            ...decisions,
+            status: 'undecided',
+            reason:
+              'an event without an action may match a vote that was never logged; add "step": false to each decision',
+          }
+        : remarkOn(
+            decisions,
+            'no-decisions',
+            `the trace has none; record each as {"step":false,"derived":${exampleFor(report)}}`,
+          );
       return { ...report, unchecked: [...(report.unchecked ?? []), check] };
     },
   };
