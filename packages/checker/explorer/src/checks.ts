@@ -169,6 +169,10 @@ function isPublic(check: ListedCheck): check is Check {
   return Object.hasOwn(publicKinds, check.kind);
 }
 
+/** Whether the `unchecked` of `checkModel` already says what is left of this check. */
+export const isCoveredByResult = (check: ListedCheck): boolean =>
+  isPublic(check) || check.name === stateSpace.name;
+
 interface Findings {
   readonly isInterrupted?: boolean;
   /** Whether the run has looked for every doubt that the cfg file may allow. */

@@ -10,7 +10,13 @@ import { formatError } from '@synod/tla';
 import { thousands } from '@synod/tla/internal';
 import { actionCoverage } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
-import { type Decision, decideChecks, decideWithoutSearch, unmatchedRecord } from './checks.js';
+import {
+  type Decision,
+  decideChecks,
+  decideWithoutSearch,
+  isCoveredByResult,
+  unmatchedRecord,
+} from './checks.js';
 import { conditionsResult } from './conditions.js';
 import { type Job, type Request, searchRestrictions, symmetryName } from './job.js';
 import { deadActions } from './left-out.js';
@@ -93,14 +99,19 @@ export function otherWarnings({ result, conclusion }: Concluded): readonly strin
 
 /** Reports the remarks, for most of which `unchecked` has no kind, in `warnings` and `message`. */
 export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResult {
-  const lines = uncheckedLines(
-    conclusion.unchecked.filter(
-      ({ kind, status, waiver }) => kind === 'translation' || status === 'waived' || waiver !== undefined,
-    ),
+  const remarks = conclusion.unchecked.filter(
+    ({ kind, status, waiver }) => kind === 'translation' || status === 'waived' || waiver !== undefined,
   );
+  const unlisted = remarks.filter((check) => check.waiver !== undefined || !isCoveredByResult(check));
   const limit = result.memoryLimit ? [`the limit is ${describeMemoryLimit(result.memoryLimit)}`] : [];
-  const message = [result.message, ...(result.verdict === 'holds' ? lines : limit)].join('; ');
-  return { ...result, message, warnings: [...otherWarnings({ result, conclusion }), ...lines] };
+  const message = [result.message, ...(result.verdict === 'holds' ? uncheckedLines(remarks) : limit)].join(
+    '; ',
+  );
+  return {
+    ...result,
+    message,
+    warnings: [...otherWarnings({ result, conclusion }), ...uncheckedLines(unlisted)],
+  };
 }
 
 /** The result when the deadline passed before the search could start. */

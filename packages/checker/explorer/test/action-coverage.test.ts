@@ -62,6 +62,8 @@ describe('the warning about an action that is never enabled', () => {
     [String.raw`Next == x = 7 /\ x' = 0 /\ y' = 0  Other == Set(1)`, 'action Next'],
   ])('names the outermost unused action of %s', async (definitions, subject) => {
     const { warnings } = await check(`Set(n) == x' = n /\\ y' = y\n${definitions}`);
-    expect(warnings).toEqual([expect.stringContaining(`not checked: ${subject}: it is never enabled`)]);
+    expect(warnings).toEqual([
+      expect.stringContaining(`warning never-enabled: ${subject}: it is never enabled`),
+    ]);
   });
 });

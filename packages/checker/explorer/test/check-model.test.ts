@@ -194,7 +194,12 @@ describe('inconclusive', () => {
     ],
     ['aborted', infinite, { signal: AbortSignal.abort() }, partial],
     ['timeout', infinite, { timeoutMs: 0.001 }, ['TypeOK undecided', 'deadlock undecided']],
-    ['simulated', infinite, { simulate: { walks: 3, depth: 5 } }, partial],
+    [
+      'simulated',
+      infinite,
+      { until: 'Negative', simulate: { walks: 3, depth: 5 } },
+      ['TypeOK skipped', 'deadlock skipped'],
+    ],
     ['undecided', 'SPECIFICATION Spec POSTCONDITION Doubled', {}, ['Doubled undecided']],
     [
       'undecided',
@@ -212,28 +217,31 @@ describe('inconclusive', () => {
     ],
     ['no-initial-state', 'SPECIFICATION Spec CONSTRAINT Negative', { until: 'AtTop' }, ['deadlock skipped']],
     ['no-initial-state', 'INIT Never NEXT Next', { until: 'AtTop' }, ['deadlock skipped']],
-    ['exit', 'INIT Init NEXT Exits INVARIANT TypeOK', {}, partial],
-    ['skipped', 'SPECIFICATION Spec INVARIANT Small', { check: { invariants: false } }, ['Small skipped']],
-    [
-      'skipped',
-      'INIT Init NEXT Inc',
-      { check: { invariants: false, properties: false } },
-      ['deadlock skipped'],
-    ],
+    ['exit', 'INIT Init NEXT Exits', { until: 'Negative' }, ['deadlock skipped']],
   ])('%s: %s', async (reason, cfg, options, uncheckedNames) => {
     const result = await check(cfg, options);
     expect(result).toMatchObject({ verdict: 'inconclusive', reason });
     expect(unchecked(result)).toEqual(uncheckedNames);
   });
 
+  it.each<[string, CheckModelOptions, string[], string]>([
+    [infinite, { simulate: { walks: 3, depth: 5 } }, partial, 'not exhaustive'],
+    ['INIT Init NEXT Exits INVARIANT TypeOK', {}, partial, 'left states unexplored'],
+    ['SPECIFICATION Spec INVARIANT Small', { check: { invariants: false } }, ['Small skipped'], 'disabled'],
+  ])('is not the verdict for a limit of the scope: %s %j', async (cfg, options, uncheckedNames, text) => {
+    const result = await check(cfg, options);
+    expect(result).toMatchObject({ verdict: 'holds', message: expect.stringContaining(text) });
+    expect(unchecked(result)).toEqual(uncheckedNames);
+  });
+
   it.each([
-    ['no-initial-state', 'INIT Never NEXT Next'],
-    ['exit', 'INIT Init NEXT Exits'],
-  ])('%s: does not report a postcondition as passed', async (reason, cfg) => {
+    ['inconclusive', 'INIT Never NEXT Next'],
+    ['holds', 'INIT Init NEXT Exits'],
+  ])('%s: does not report a postcondition as passed', async (verdict, cfg) => {
     const result = await checkModel(
       writeCounterModel(`${cfg} POSTCONDITION Few`, 'Few == TLCGet("distinct") < 4'),
     );
-    expect(result).toMatchObject({ reason, passed: [], warnings: [expect.any(String)] });
+    expect(result).toMatchObject({ verdict, passed: [], warnings: [expect.any(String)] });
     expect(unchecked(result)).toEqual(['Few partial', 'deadlock partial']);
   });
 

@@ -281,9 +281,10 @@ describe('counts the conditions as undecided', () => {
   });
 
   it('if a step cannot be repeated, which deny refuses', async () => {
+    const allow = ['random-choice'] as const;
     const body = raw`Next == x # 5 /\ x < 3 /\ x' = x + RandomElement({1})`;
-    expect(await check(body)).toMatchObject({ verdict: 'holds', conditions: open });
-    expect((await check(body, { deny: ['untested-condition'] })).verdict).toBe('inconclusive');
+    expect(await check(body, { allow })).toMatchObject({ verdict: 'holds', conditions: open });
+    expect((await check(body, { allow, deny: ['untested-condition'] })).verdict).toBe('inconclusive');
   });
 
   it('if a replacement makes a set too large', async () => {

@@ -1,3 +1,4 @@
+import { isDoubt } from '@synod/checklist/internal';
 import { describe, expect, it } from 'vitest';
 import { type CheckModelOptions, checkModel } from '../src/index.js';
 import { type Phases, runCheck, runPhases } from '../src/internal.js';
@@ -8,7 +9,11 @@ const { raw } = String;
 const counter = raw`---- MODULE Counter ----
 EXTENDS Naturals
 VARIABLE c
-Spec == c = 0 /\ [][c' = c + 1]_c
+Init == c = 0
+Small == c < 9
+Spec == Init /\ [][c' = c + 1]_c
+Induction == Small /\ [][FALSE]_c
+THEOREM Induction => []Small
 ====`;
 
 function model(definition: string, cfg: string): string {
@@ -41,8 +46,9 @@ async function waiversOf(definition: string, cfg: string, options: CheckModelOpt
     optionName: (name) => name,
     aroundSearch: (search) => search(),
   });
-  expect(conclusion.verdict, result.message).toBe('passed');
-  return conclusion.unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'simulation');
+  const waivers = conclusion.unchecked.flatMap(({ waiver }) => waiver ?? []);
+  expect(conclusion.verdict, result.message).toBe(waivers.some(isDoubt) ? 'inconclusive' : 'passed');
+  return waivers;
 }
 
 /** In each definition, `«fault¦twin»` marks where the faulty model differs from the correct one. */
@@ -75,6 +81,7 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['INVARIANT P', raw`«x < 50¦Assert(x < 50, "too far")» \/ TRUE`],
     ['INVARIANT P', raw`«x < 50¦TLCSet(1, x)» \/ TRUE`],
     ['INVARIANT P', 'x = 3 => «TRUE¦y >= 0»'],
+    ['INVARIANT P', raw`\A i, j \in 1..2 : ~(i # «i¦j» /\ x = i /\ x = j)`],
     ['PROPERTY P', '<>(x = «0¦1»)'],
     ['PROPERTY P', raw`\A i \in {0«¦, 1»} : <>(x >= i)`],
   ],
@@ -98,8 +105,6 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['PROPERTY P', "[][y' >= y]_(x > «40¦39»)"],
     ['PROPERTY P', 'x = 3 ~> x >= «3¦4»'],
   ],
-  'never-false': [['INVARIANT P', raw`\A i, j \in 1..2 : ~(i # «i¦j» /\ x = i /\ x = j)`]],
-  'skipped-evaluation': [['PROPERTY P', raw`[][(\E k \in x..«200¦50» : k > 0 /\ y' > y) \/ Right]_<<x, y>>`]],
   'no-fair-behaviour': [
     ['SPECIFICATION P PROPERTY Q', raw`Spec /\ SF_x(«x' = 50¦Right») Q == x = 1 ~> y = N`],
     ['PROPERTY P CONSTRAINT Q', '<>(y = N) Q == x «<¦<=» N'],
@@ -113,8 +118,12 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['SPECIFICATION Noisy PROPERTY P', raw`C(x \div «41¦40»)!Spec`],
   ],
   'initial-states-only': [
-    ['PROPERTY P', '«¦[]»(x >= 0)'],
-    ['PROPERTY P', '«x¦N» >= 0'],
+    ['PROPERTY P', 'x + y «<¦<=» 80'],
+    ['PROPERTY P', 'x = 17 => y «# 23¦>= 0»'],
+    ['PROPERTY P', '«x + 40¦N» = 40'],
+    ['PROPERTY P', 'C(x)!«Small¦Init»'],
+    ['PROPERTY P', raw`C(x)!Init /\ «y = 0¦y >= 0»`],
+    ['PROPERTY P', raw`\A i \in 1..2 : C(i * x)!«Small¦Init»`],
   ],
   'asymmetric-constant': [
     ['INVARIANT P SYMMETRY Q', raw`\A n \in Node : <<x, n>> # <<50, c>> Q == Permutations(«Node¦{a, b}»)`],
@@ -139,7 +148,10 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['INIT Init NEXT Right VIEW Q ACTION_CONSTRAINT P', '«y¦x» = 0 Q == x'],
   ],
   'random-choice': [
-    ['PROPERTY P', '<>(x >= «RandomElement(1..3)¦3»)'],
+    ['INIT Init NEXT Q', raw`RandomElement(1..3) Q == y' = y /\ x' = «RandomElement(1..3)¦P»`],
+    ['INIT Init NEXT P', raw`LET r == «Guess(1..3)¦1» IN y' = y /\ x' = r`],
+    ['INIT Init NEXT P', raw`LET r == «RandomElement(1..3)¦1» IN y' = y /\ x' = r`],
+    ['INIT Init NEXT Q', raw`RandomElement(«x..3¦0..3») Q == y' = y /\ x' = P`],
     ['INIT Init NEXT P', raw`y' = y /\ x' «= Guess¦\in »(1..3)`],
     ['INIT P NEXT Up', raw`y = 0 /\ x \in «RandomSubset(2, 1..3)¦1..3»`],
   ],
@@ -165,7 +177,7 @@ it.each([{ workers: 2 }, { memoize: false }, { depthFirst: true }])(
 
 it('seeks no witness in a quantifier that the property skips', async () => {
   const property = raw`[][(\E i, j, k \in x..9999 : i + j + k > 0 /\ x' = 99) \/ Right \/ Up]_<<x, y>>`;
-  expect(await waiversOf(property, 'PROPERTY P')).toEqual(['skipped-evaluation']);
+  expect(await waiversOf(property, 'PROPERTY P')).toEqual([]);
 });
 
 it.each([
@@ -209,7 +221,7 @@ Safe == ~(Decided /\ aborted)
 });
 
 it.each([
-  ['state # "idel"', ['vacuity-unknown']],
+  ['state # "idel"', ['the vacuity of Safe']],
   [raw`state \in {"idle", "busy"} \/ state = "idel"`, []],
 ])('an engine that seeks no witnesses lists for %s: %j', async (invariant, waivers) => {
   const text = `---- MODULE M ----
@@ -228,7 +240,7 @@ Safe == ${invariant}
     { optionName: (name) => name, aroundSearch: (search) => search() },
     withoutWitnesses,
   );
-  expect(conclusion.unchecked.map(({ waiver }) => waiver)).toEqual(waivers);
+  expect(conclusion.unchecked.map(({ name }) => name)).toEqual(waivers);
 });
 
 it('reports after a simulation only what needs no search', async () => {
@@ -239,13 +251,13 @@ it('reports after a simulation only what needs no search', async () => {
   ]);
 });
 
-it('holds with a located warning, unless the waiver is denied', async () => {
+it('holds with a located warning, unless it is denied', async () => {
   const file = model('x > N => y = 0', 'INVARIANT P');
   expect(await checkModel(file)).toMatchObject({
     verdict: 'holds',
     warnings: [expect.stringMatching(/`x > N` \(.*M\.tla, line 14\)/)],
   });
-  expect(await checkModel(file, { deny: ['vacuous'] })).toMatchObject({ verdict: 'inconclusive' });
+  expect(await checkModel(file, { deny: ['suspicious'] })).toMatchObject({ verdict: 'inconclusive' });
 });
 
 it('is inconclusive without a fair behaviour, and names the condition', async () => {
@@ -254,4 +266,31 @@ it('is inconclusive without a fair behaviour, and names the condition', async ()
     passed: [],
     unchecked: [{ name: 'P', reason: expect.stringContaining('none satisfies `WF_y(Up)`') }],
   });
+});
+
+it.each<[string, string, CheckModelOptions]>([
+  ['PROPERTY P', '<>(x >= RandomElement(1..3))', {}],
+  ['INIT Init NEXT P', raw`y' = y /\ x' = RandomElement(1..3)`, { simulate: { walks: 2 } }],
+  [
+    'INIT Init NEXT P',
+    raw`y' = y /\ x' = Guess(1..3)`,
+    { simulate: { durationMs: 1e9, walks: 9 }, workers: 1 },
+  ],
+])('takes a random choice for sampling on purpose: %s %s %j', async (cfg, definition, options) => {
+  expect(await waiversOf(definition, cfg, options)).toEqual([]);
+});
+
+it('leaves the unneeded allowances of the options to a caller that shares them', async () => {
+  const unneeded = async (sharesAllowances: boolean, options: CheckModelOptions = {}) => {
+    const { conclusion } = await runCheck(
+      model('x >= 0', 'INVARIANT P\n\\* synod: allow cannot-fail P\n\\* synod: allow impossible-action'),
+      { allow: ['no-states'], ...options },
+      { optionName: (name) => name, aroundSearch: (search) => search(), sharesAllowances },
+    );
+    return conclusion.unchecked.flatMap(({ name, waiver }) => (waiver === 'unused-allowance' ? name : []));
+  };
+  expect(await unneeded(false)).toEqual(['allow no-states', 'allow cannot-fail P']);
+  expect(await unneeded(true)).toEqual(['allow cannot-fail P']);
+  // A run with fewer checks cannot tell that the cfg file does not need it.
+  expect(await unneeded(true, { check: { invariants: false } })).toEqual([]);
 });

@@ -45,7 +45,7 @@ ${names.map((name, index) => `${name} == ${bodies[index]}`).join('\n')}
     {},
     { optionName: (name) => name, aroundSearch: (search) => search() },
   );
-  expect(conclusion.verdict, result.message).toBe('passed');
+  expect(conclusion.violated, result.message).toEqual([]);
   for (const { reason } of conclusion.unchecked) expect(reason).not.toMatch(/correct|slip|complete it/);
   return names.map((form) =>
     conclusion.unchecked.flatMap(({ name, waiver }) => (name.endsWith(form) ? [waiver] : [])).join(),
@@ -75,7 +75,7 @@ it.each([
   ['cannot-fail', '~(state = "idel")', '~(state = "idle")'],
   ['cannot-fail', raw`\A key \in audit : key # current`, raw`\A key \in revoked : key # current`],
   ['constant-condition', raw`current > 0 /\ state # "idel"`, raw`current > 0 /\ state # "idle"`],
-  ['never-false', raw`\A key \in revoked : key = key`, raw`\A key \in revoked : key > 0`],
+  ['cannot-fail', raw`\A key \in revoked : key = key`, raw`\A key \in revoked : key > 0`],
 ])('lists %s for every form that claims %s, but not %s', async (waiver, vacuous, twin) => {
   expect(await waiversOf('current # 0', vacuous)).toEqual(inEveryForm(waiver));
   expect(await waiversOf('current # 0', twin)).toEqual(inEveryForm(''));

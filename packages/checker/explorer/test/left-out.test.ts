@@ -19,7 +19,7 @@ THEOREM ${theorem}
   const { verdict, warnings } = await checkModel(
     writeModel('M', { M }, `SPECIFICATION Spec CONSTANT ${cfg || 'K = 1'}`),
   );
-  expect(verdict).toBe('holds');
+  expect(verdict).toBe(warnings.some((line) => line.startsWith('doubt')) ? 'inconclusive' : 'holds');
   return warnings;
 }
 

@@ -18,8 +18,9 @@ Inv == ${invariant}
 ====`;
   const cfg = `CONSTANTS Disk = {d1, d2} Main = d1 Backup = d1 Strict = FALSE INIT Init NEXT Next INVARIANT Inv ${sections}`;
   const result = await checkModel(writeModel('M', { M }, cfg));
-  expect(result).toMatchObject({ verdict: 'holds', unchecked: [] });
-  return result.warnings.some((warning) => warning.includes('the claim of Inv'));
+  const isInDoubt = result.message.includes('compares a value with itself');
+  expect(result.verdict).toBe(isInDoubt ? 'inconclusive' : 'holds');
+  return isInDoubt;
 }
 
 it.each([

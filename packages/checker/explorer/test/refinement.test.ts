@@ -238,6 +238,8 @@ describe('a false assumption of an instance', () => {
     'I(p) == INSTANCE A Spec == \\A p \\in {1} : I(p)!Spec',
     'Spec == LET I == INSTANCE A IN I!Spec',
     'INSTANCE A',
+    'I == INSTANCE A Spec == []I!IsBit',
+    "I == INSTANCE A ASSUME I!Set \\/ TRUE Spec == [][x' = ~x]_x",
   ])('fails %s', async (claim) => {
     expect((await checkWith(claim, 'FALSE')).violation).toEqual({
       kind: 'assumption',
@@ -247,21 +249,19 @@ describe('a false assumption of an instance', () => {
   });
 
   it.each([
-    'I == INSTANCE A Spec == []I!IsBit',
+    "I == INSTANCE A Spec == [][x' = ~x]_x",
     'I == INSTANCE A J == INSTANCE A WITH K <- TRUE Spec == J!Spec',
-  ])('is only listed for %s', async (claim) => {
-    expect(await checkWith(claim, 'FALSE')).toMatchObject({
-      verdict: 'holds',
-      message: expect.stringContaining('Set of A'),
-    });
+    'I(p) == INSTANCE A WITH K <- p Spec == I(TRUE)!Spec',
+  ])('does not matter if the model does not use it: %s', async (claim) => {
+    expect((await checkWith(claim, 'FALSE')).verdict).toBe('holds');
   });
 
-  it('leaves the search for two chosen values possible', async () => {
+  it('fails if the specification itself is that of the instance', async () => {
     const M = module(
       'M',
       'CONSTANTS Value, Acceptor, Quorum, Ballot VARIABLES votes, maxBal\nV == INSTANCE Voting S == V!Spec R == V!C!Spec',
     );
-    expect((await check({ M }, paxosCfg('{a}, {b}'))).violation?.kind).toBe('property');
+    expect((await check({ M }, paxosCfg('{a}, {b}'))).violation?.kind).toBe('assumption');
     expect((await check({ M }, paxosCfg())).verdict).toBe('holds');
   });
 });

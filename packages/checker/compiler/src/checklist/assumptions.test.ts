@@ -5,7 +5,7 @@ import { loadModules, type Modules } from '../resolve/load-modules.js';
 import { assumptionEvaluator } from './assumptions.js';
 
 const budget = 1e7;
-const tooCostly = 'it takes too much work to evaluate';
+const tooCostly = expect.any(RangeError);
 
 function modulesWith(
   assumptions: readonly string[],

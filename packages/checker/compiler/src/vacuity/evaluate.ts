@@ -35,8 +35,11 @@ export function isFalseInSome(
     const test = writer.stateFunction((inner) => inner.boolean(formula));
     const { code, data } = assemble(writer, [`return ${test};`], { read: variables.length });
     const read = variables.map((_, index) => (state: PathState) => fromTla(state[index] as TlaValue));
-    return bindInternTable(meteredTable(texts, budget))(() => {
-      const holds = runCode(code, data, runtime, { read }) as (state: PathState) => boolean;
+    const table = meteredTable(texts, budget);
+    return bindInternTable(table)(() => {
+      const holds = runCode(code, data, runtime, { read, spend: table.spend }) as (
+        state: PathState,
+      ) => boolean;
       return !states.every((state) => holds(state));
     });
   } catch (error) {

@@ -5,10 +5,10 @@ import { writeModel } from '../write-model.js';
 /** Whether `checkModel` finds that the property of a generated specification holds. */
 export async function holdsInSynod(generated: LivenessSpec): Promise<boolean> {
   const { root, texts, cfg } = livenessModel([generated]);
-  const { verdict, violation, message, unchecked } = await checkModel(writeModel(root, texts, cfg));
-  if (verdict === 'holds') return true;
   // TLC passes a property that holds vacuously.
-  if (unchecked.some(({ reason }) => reason.startsWith('there is no fair behaviour'))) return true;
+  const allow = ['no-fair-behaviour', 'initial-states-only', 'cannot-fail', 'no-abstract-step'] as const;
+  const { verdict, violation, message } = await checkModel(writeModel(root, texts, cfg), { allow });
+  if (verdict === 'holds') return true;
   if (violation?.kind === 'liveness' || violation?.kind === 'property') return false;
   throw new Error(message);
 }
