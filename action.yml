@@ -22,14 +22,10 @@ inputs:
   per-directory:
     description: 'Whether the files of each directory are one run: true or false'
     default: 'false'
-  strict:
-    description: 'Whether to fail if part of a trace was skipped or could not be compared: true or false'
-    default: 'true'
-  invariants:
-    description: "Whether to fail if a trace violates an invariant or a safety property of the cfg file: true, or false to only warn"
-    default: 'true'
+  allow:
+    description: 'Doubts that do not fail the step, separated by commas, such as nothing-to-check'
   deny:
-    description: 'Waivers that fail the step instead of being listed, separated by commas: their names, vacuous, suspicious or all'
+    description: 'Warnings that fail the step, separated by commas: their names, or suspicious for all'
   args:
     description: More options, such as --timeout 600 --constant 'Node={a, b}'. Quotes group words, and nothing is expanded
   report:
@@ -80,8 +76,7 @@ runs:
         map: ${{ inputs.map }}
         together: ${{ inputs.together }}
         per_directory: ${{ inputs.per-directory }}
-        strict: ${{ inputs.strict }}
-        invariants: ${{ inputs.invariants }}
+        allow: ${{ inputs.allow }}
         deny: ${{ inputs.deny }}
         args: ${{ inputs.args }}
         report: ${{ inputs.report }}
@@ -94,19 +89,18 @@ runs:
         if [ -d "$RUNNER_TEMP/synod-node/bin" ]; then PATH=$(cd "$RUNNER_TEMP/synod-node/bin" && pwd):$PATH; fi
         # xargs reads quotes, but neither expands nor runs anything.
         words=$(xargs printf '=%s\n' <<< "$args") || fail "args has an unmatched quote"
-        common=() paths=() options=()
+        common=() options=()
         if [[ $args = *[![:space:]]* ]]; then while IFS= read -r word; do common+=("${word#=}"); done <<< "$words"; fi
-        common+=(${deny:+"--deny=$deny"} "--junit=$report/report.xml" "--html=$report/report.html")
-        # A bare name could be taken for a bundled model.
-        for path in $models; do [[ $path = *[./]* ]] || path=./$path; paths+=("$path"); done
+        common+=(${allow:+"--allow=$allow"} ${deny:+"--deny=$deny"} "--junit=$report/report.xml" "--html=$report/report.html")
+        paths=($models)
         if [[ $traces != *[![:space:]]* ]]; then
           [[ $paths ]] || fail "set the input models or traces"
           [ -z "$spec$cfg$graph$model$map" ] || fail "spec, cfg, graph, model and map need the input traces"
           exec "$synod" check "${common[@]}" -- "${paths[@]}"
         fi
         for name in spec cfg graph model map; do options+=(${!name:+"--$name=${!name}"}); done
-        for name in together per_directory strict invariants; do
+        for name in together per_directory; do
           case ${!name} in true) options+=("--${name/_/-}") ;; false) ;; *) fail "${name/_/-} must be true or false, not ${!name}" ;; esac
         done
-        [[ $paths ]] || exec "$synod" validate "${common[@]}" "${options[@]}" --no-models -- $traces
-        exec "$synod" validate "${common[@]}" "${options[@]}" "${paths[@]/#/--models=}" -- $traces
+        [[ $paths ]] || exec "$synod" check "${common[@]}" "${options[@]}" --no-models -- $traces
+        exec "$synod" check "${common[@]}" "${options[@]}" "${paths[@]/#/--models=}" -- $traces

@@ -322,6 +322,9 @@ importers:
 
   packages/checker/linearizable:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
       '@synod/options':
         specifier: workspace:*
         version: link:../../shared/options

@@ -57,15 +57,15 @@ function needsSolver(args) {
 async function conform(args) {
   await build('cli');
   const { models } = JSON.parse(readFileSync(join(root, 'specs/models.json'), 'utf8'));
-  const options = ['--deny', 'different-formula', ...args.filter((argument) => argument !== '--all')];
-  if (models.some(({ name }) => options.includes(name))) return runScript(cli, ['check', ...options]);
+  const options = args.filter((argument) => argument !== '--all');
+  if (models.some(({ name }) => options.includes(name))) return runScript(cli, ['conform', ...options]);
   const committed = models.filter((model) => model.committed);
   const selected = committed.filter((model) => args.includes('--all') || model.quick);
   if (selected.length < committed.length)
     console.error(
       `synod: checking ${selected.length} of ${committed.length} models. To check all, run: npm run conform -- --all`,
     );
-  return runScript(cli, ['check', ...selected.map(({ name }) => name), ...options]);
+  return runScript(cli, ['conform', ...selected.map(({ name }) => name), ...options]);
 }
 
 /** A descriptor that an argument names, such as `/dev/fd/3`, would otherwise be one of Node's own in the child. */

@@ -4,9 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option, type ParseOptionsResult } from 'commander';
 import { reportRequest } from './checker/reports/request.js';
 import { commonCommands, findCommandName, summaries, versionFlags } from './command-table.js';
-import { scanArguments } from './terminal/arguments.js';
+import { rejectLostOptions } from './terminal/arguments.js';
 import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
-import { findOverrides, type Override } from './terminal/overridden.js';
 
 /** The introduction of the help, written for readers who know neither this project nor TLA+. */
 const description = `Check programs against TLA+ specifications, and run a replicated store built on Paxos.
@@ -27,17 +26,16 @@ Examples:
 /** Looks at the whole command line before commander parses it, so that no option vanishes. */
 class RootCommand extends Command {
   #args: readonly string[] = [];
-  #overridden: readonly Override[] = [];
 
   constructor(name: string) {
     super(name);
-    this.hook('preAction', (_, command) => this.#prepare(command));
+    this.hook('preAction', () => this.#prepareReports());
     this.on('option:version', () => this.#rejectOtherMeanings());
   }
 
   override parseOptions(args: string[]): ParseOptionsResult {
     this.#args = [...args];
-    this.#overridden = findOverrides(scanArguments(this, args).options);
+    rejectLostOptions(this, args);
     return super.parseOptions(args);
   }
 
@@ -49,16 +47,9 @@ class RootCommand extends Command {
     throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
   }
 
-  async #prepare(command: Command): Promise<void> {
+  async #prepareReports(): Promise<void> {
     const request = reportRequest(this.#args);
-    if (request === undefined) {
-      for (const { dropped, by } of this.#overridden)
-        console.error(`synod: warning: ${by} overrides ${dropped}`);
-      return;
-    }
-    // These commands list them with their verdict.
-    if (this.#overridden.length > 0) command.setOptionValue('overridden', this.#overridden);
-    if (request.files.length === 0) return;
+    if (request === undefined || request.files.length === 0) return;
     (await import('./checker/reports/output-files.js')).assertOutputs(request);
     (await import('./checker/reports/no-result.js')).beginReports(request, 'finished');
   }

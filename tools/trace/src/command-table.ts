@@ -3,13 +3,13 @@ import type { CommandDefinition } from './terminal/define-command.js';
 /** The summary of each command, grouped as in the help. */
 export const summaries = {
   'Your specifications and programs:': {
-    check: 'check models, traces, or the bundled Paxos code',
+    check: 'check models and traces',
     init: 'create a small example in your repository',
-    explore: 'model-check a TLA+ specification',
+    explore: 'check only models',
     eval: 'print the value of a TLA+ expression',
     translate: 'translate PlusCal to TLA+ (requires Java)',
     prove: 'prove safety theorems for all values of the constants (requires Z3)',
-    validate: 'validate traces against a specification',
+    validate: 'check only traces',
     history: 'check client histories for linearizability',
     drive: 'run model-based tests against a program',
     generate: 'generate test cases from a specification',
@@ -22,6 +22,7 @@ export const summaries = {
   },
   'Bundled Paxos specifications:': {
     learn: 'take a course from TLA+ to a replicated log, with graded exercises',
+    conform: "compare Synod's TypeScript with its TLA+ and with TLC's states",
     models: 'list the bundled models',
     show: 'show a state of a model and its transitions',
     live: 'check liveness: Paxos eventually chooses a value',
@@ -62,11 +63,11 @@ type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summari
 /** Lazy loaders for the command definitions, so that the CLI loads only the command that it runs. */
 export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
   init: async () => (await import('./checker/init/command.js')).addInit,
-  explore: async () => (await import('./checker/explore/command.js')).addExplore,
+  explore: async () => (await import('./checker/check/command.js')).addExplore,
   eval: async () => (await import('./checker/eval/command.js')).addEval,
   translate: async () => (await import('./checker/translate/command.js')).addTranslate,
   prove: async () => (await import('./checker/prove/command.js')).addProve,
-  validate: async () => (await import('./checker/validate/command.js')).addValidate,
+  validate: async () => (await import('./checker/check/command.js')).addValidate,
   history: async () => (await import('./checker/history/command.js')).addHistory,
   drive: async () => (await import('./checker/drive/command.js')).addDrive,
   generate: async () => (await import('./checker/generate/command.js')).addGenerate,
@@ -77,7 +78,8 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   tlc: async () => (await import('./checker/tlc/command.js')).addTlc,
   'tlc-worker': async () => (await import('./checker/tlc-worker/command.js')).addTlcWorker,
   learn: async () => (await import('./paxos/learn/command.js')).addLearn,
-  check: async () => (await import('./check-command.js')).addCheck,
+  check: async () => (await import('./checker/check/command.js')).addCheck,
+  conform: async () => (await import('./paxos/check/command.js')).addConform,
   models: async () => (await import('./paxos/models/command.js')).addModels,
   show: async () => (await import('./paxos/show/command.js')).addShow,
   live: async () => (await import('./paxos/live/command.js')).addLive,
@@ -113,25 +115,19 @@ export const commonCommands: Names = nameSet(
   'check init prove history drive coverage export learn page serve',
 );
 
-/** Commands whose memory use grows with their input. They run in a worker thread. */
+/** Commands whose memory use grows with their input. They run in a worker thread. `check` and `explore` choose by their files. */
 export const memoryIntensiveCommands: Names = nameSet(
-  'check coverage drive eval explore export generate graph history live prove show study types valence validate',
+  'conform coverage drive eval export generate graph history live prove show study types valence validate',
 );
 
 /** Commands whose exit code is a verdict. They run to their end even if nothing reads their output. */
 export const checkingCommands: Names = nameSet(
-  'check coverage drive explore export history learn live prove simulate study validate',
+  'check conform coverage drive explore export history learn live prove simulate study validate',
 );
 
 /** Finds the command name. `--project` is the only global option that takes a value. */
 export function findCommandName(args: readonly string[]): string | undefined {
   return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--project');
-}
-
-/** Whether the files and options must be looked at to know which command runs. */
-export function needsPlan(args: readonly string[]): boolean {
-  const name = findCommandName(args);
-  return name === 'check' || (name === 'validate' && args.some((word) => /^--models(?:=|$)/.test(word)));
 }
 
 export const helpFlags: readonly string[] = ['-h', '--help'];

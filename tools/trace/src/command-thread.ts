@@ -11,7 +11,7 @@ import type { ForwardedSignal, ThreadData, ThreadMessage } from './run-in-thread
 import { stopEvent } from './terminal/stop-request.js';
 import { batchScript, connectToSupervisor, supervisedFds } from './terminal/supervisor.js';
 
-const { argv, dispatch, ackCount, isSupervised } = workerData as ThreadData;
+const { argv, task, ackCount, isSupervised } = workerData as ThreadData;
 const post = (message: ThreadMessage): void => parentPort?.postMessage(message);
 
 /**
@@ -94,4 +94,4 @@ replaceStream('stderr', () => openOutput(isSupervised ? supervisedFds().stderr :
 if (isSupervised) connectToSupervisor();
 forwardSignals();
 if (isSupervised && argv[1] === batchScript) await (await import('./checker/models/batch.js')).runBatch();
-else await run(dispatch, () => post({ type: 'printed' }));
+else await run({ task, onPrint: () => post({ type: 'printed' }) });

@@ -1,15 +1,7 @@
 #!/usr/bin/env node
 import { url as inspectorUrl } from 'node:inspector';
 import { reportRequest } from './checker/reports/request.js';
-import {
-  findCommandName,
-  helpFlags,
-  memoryIntensiveCommands,
-  needsPlan,
-  versionFlags,
-} from './command-table.js';
-import type { Dispatch } from './dispatch-check.js';
-import { namedFds } from './terminal/supervisor.js';
+import { findCommandName, helpFlags, memoryIntensiveCommands, versionFlags } from './command-table.js';
 
 /** The numbers of the terminating signals. */
 const signals = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };
@@ -28,28 +20,13 @@ const request = reportRequest(process.argv.slice(2));
 if (request?.files.length && ![...helpFlags, ...versionFlags].some((flag) => request.words.includes(flag)))
   (await import('./checker/reports/no-result.js')).beginReports(request, 'started');
 
-// `check FILE` runs as the command that it stands for.
-const args = process.argv.slice(2);
-let dispatch: Dispatch | undefined;
-if (needsPlan(args)) {
-  const { dispatchCheck } = await import('./dispatch-check.js');
-  // After an error, `run` meets it again, and reports it.
-  dispatch = await dispatchCheck(args).catch(() => undefined);
-}
-
-// Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
-// before loading anything else, so that no module is loaded twice.
-const command = inspectorUrl() === undefined ? findCommandName(dispatch?.args ?? args) : undefined;
-// With --watch, this process supervises one check after another.
-const isWatching = command === 'explore' && process.argv.includes('--watch');
-// A supervised process has another standard error, so it would open the wrong file for /dev/stderr.
-if (command === 'explore' && !isWatching && !namedFds().includes(2)) {
-  const { supervise } = await import('./supervise.js');
-  process.exitCode = await supervise();
-} else if (memoryIntensiveCommands.has(command) && !isWatching) {
+// Except under a debugger, memory-intensive work runs in a worker thread or a supervised process. Choose before loading
+// anything else, so that no module is loaded twice.
+const mayIsolate = inspectorUrl() === undefined;
+if (mayIsolate && memoryIntensiveCommands.has(findCommandName(process.argv.slice(2)))) {
   const { runInThread } = await import('./run-in-thread.js');
-  process.exitCode = await runInThread(dispatch);
+  process.exitCode = await runInThread();
 } else {
   const { run } = await import('./run.js');
-  await run(dispatch);
+  await run({ mayIsolate });
 }

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { type CommandLine, commandLine } from './command-line.js';
-import { commandLoaders, needsPlan } from './command-table.js';
-import { dispatchCheck, passPlan } from './dispatch-check.js';
+import { commandLoaders } from './command-table.js';
 
 const definitions = new Map(
   await Promise.all(
@@ -17,16 +16,7 @@ const definitions = new Map(
  * @param listAll whether the help also lists the advanced commands
  */
 export function program(finish: (exitCode: number) => void, listAll: boolean = false): Command {
-  const synod = defineAllCommands(commandLine(finish, listAll));
-  const parseAsync = synod.parseAsync.bind(synod);
-  synod.parseAsync = async (argv = process.argv, options) => {
-    const start = options?.from === 'user' ? 0 : 2;
-    const args = argv.slice(start);
-    const dispatch = needsPlan(args) ? await dispatchCheck(args) : { args, plan: undefined };
-    passPlan(synod, dispatch);
-    return parseAsync([...argv.slice(0, start), ...dispatch.args], options);
-  };
-  return synod;
+  return defineAllCommands(commandLine(finish, listAll));
 }
 
 export function defineAllCommands({ synod, define }: CommandLine): Command {

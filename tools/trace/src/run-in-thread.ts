@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
+import type { Task } from './checker/check/task.js';
 import { type EarlyFinding, isGitHub, reportRequest } from './checker/reports/request.js';
-import type { Dispatch } from './dispatch-check.js';
 import { saveCompiledCode } from './loader/load.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 import { onStopRequest, stopEvent } from './terminal/stop-request.js';
@@ -10,7 +10,7 @@ import { notifySupervisor } from './terminal/supervisor.js';
 /** The `workerData` of the command thread. */
 export interface ThreadData {
   readonly argv: readonly string[];
-  readonly dispatch: Dispatch | undefined;
+  readonly task: Task | undefined;
   /** Shared counter of the `add-listener` and `remove-listener` messages that the main thread has handled. */
   readonly ackCount: Int32Array;
   readonly isSupervised: boolean;
@@ -29,11 +29,11 @@ export type ThreadMessage =
  * Runs the command in a worker thread. If the main thread runs out of memory, V8 dumps its state and aborts, and
  * JavaScript cannot prevent that. If a worker does, Node terminates only the worker and reports why.
  */
-export function runInThread(dispatch?: Dispatch): Promise<number> {
+export function runInThread(task?: Task): Promise<number> {
   const ackCount = new Int32Array(new SharedArrayBuffer(4));
   const workerData: ThreadData = {
     argv: process.argv,
-    dispatch,
+    task,
     ackCount,
     isSupervised: notifySupervisor !== undefined,
   };

@@ -1,17 +1,21 @@
 import { type Command, CommanderError } from 'commander';
+import type { Task } from './checker/check/task.js';
 import { isGitHub, reportRequest } from './checker/reports/request.js';
 import { commandLine } from './command-line.js';
-import { checkingCommands, commandLoaders, findCommandName, helpFlags, needsPlan } from './command-table.js';
-import type { Dispatch } from './dispatch-check.js';
+import { checkingCommands, commandLoaders, findCommandName, helpFlags } from './command-table.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 
-/**
- * Runs the command named in `process.argv` and sets the exit code.
- *
- * @param planned the plan of `synod check`, if this process has it already
- * @param onPrint called when a command that was run with `--json` first writes to standard output
- */
-export async function run(planned?: Dispatch, onPrint?: () => void): Promise<void> {
+interface RunOptions {
+  /** What another thread or process has made of the command line. It is run instead. */
+  readonly task?: Task | undefined;
+  /** Whether a task may be handed to another thread or process. */
+  readonly mayIsolate?: boolean;
+  /** Called when a command that was run with `--json` first writes to standard output. */
+  readonly onPrint?: () => void;
+}
+
+/** Runs the command named in `process.argv` and sets the exit code. */
+export async function run({ task, mayIsolate = false, onPrint }: RunOptions = {}): Promise<void> {
   const { stdout } = process;
   handleOutputErrors({ runsToEnd: checkingCommands.has(findCommandName(process.argv.slice(2))) });
   if (isGitHub() && reportRequest(process.argv.slice(2)) !== undefined) {
@@ -28,36 +32,31 @@ export async function run(planned?: Dispatch, onPrint?: () => void): Promise<voi
     }) as typeof write;
   }
 
-  const [node = '', file = '', ...given] = process.argv;
-  let args: readonly string[] = given;
-  const listAll = ['help', ...helpFlags].some((word) => given.join(' ') === `${word} --all`);
+  const [node = '', file = '', ...args] = process.argv;
+  const listAll = ['help', ...helpFlags].some((word) => args.join(' ') === `${word} --all`);
   const { synod, define } = commandLine((exitCode) => {
     process.exitCode = exitCode;
   }, listAll);
   try {
-    if (needsPlan(args)) {
-      const { dispatchCheck, passPlan } = await import('./dispatch-check.js');
-      const dispatch = planned ?? (await dispatchCheck(args));
-      passPlan(synod, dispatch);
-      args = dispatch.args;
-    }
     // Define only the commands named in the arguments. The one to run, or to show help for, is among them.
     for (const command of synod.commands) {
       const name = command.name() as keyof typeof commandLoaders;
       if (args.includes(name)) define(command, await commandLoaders[name]());
     }
-    await synod.parseAsync(
-      listAll ? [node, file, '--help'] : rewriteNestedHelp([node, file, ...args], synod),
-    );
-    if (process.exitCode === 2) (await import('./usage/remedy.js')).printFileRemedy(synod, args);
+    synod.setOptionValue('mayIsolate', mayIsolate);
+    if (task !== undefined)
+      process.exitCode = await (await import('./checker/check/task.js')).resumeTask(task, synod);
+    else
+      await synod.parseAsync(
+        listAll ? [node, file, '--help'] : rewriteNestedHelp([node, file, ...args], synod),
+      );
+    if (process.exitCode === 2 && synod.getOptionValue('isIsolated') !== true)
+      (await import('./usage/remedy.js')).printFileRemedy(synod, args);
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return;
     const { reportFailure } = await import('./report-failure.js');
     const { withUsageRemedy } = await import('./usage/remedy.js');
-    process.exitCode = reportFailure(
-      await withUsageRemedy(error, synod, args, findCommandName(given)),
-      hasPrintedJson,
-    );
+    process.exitCode = reportFailure(await withUsageRemedy(error, synod, args), hasPrintedJson);
   }
 }
 

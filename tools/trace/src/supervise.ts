@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
+import type { Task } from './checker/check/task.js';
 import { reportRequest } from './checker/reports/request.js';
 import { clearStatusLine, logProgress } from './terminal/progress.js';
 import { duplicateWindowMs } from './terminal/stop-request.js';
@@ -34,21 +35,14 @@ interface ChildState {
  * large allocation makes V8 abort the whole process, and the kernel may kill it. The command sends the output that it
  * would print if it were stopped, and the supervisor prints the last one if the child dies. The supervisor also logs
  * progress, which the command cannot do during a long evaluation.
- *
- * @param argv the command's script and arguments
- * @param abandon ends the command without a result
  */
-export async function supervise(
-  entry?: string,
-  argv: readonly string[] = process.argv.slice(1),
-  abandon?: AbortSignal,
-): Promise<number> {
+export async function supervise(options: Pick<ChildOptions, 'entry' | 'task' | 'abandon'>): Promise<number> {
   // A repeated signal must not end this process while it reports the child's death.
   const release = holdSignals();
   try {
-    const end = await runChild({ entry, argv, abandon });
+    const end = await runChild({ ...options, argv: process.argv.slice(1) });
     const { exitCode, crashLog } = end.state;
-    if (abandon?.aborted === true) return 130;
+    if (options.abandon?.aborted === true) return 130;
     if (exitCode === undefined) return await reportDeath(end);
     if (crashLog !== '') process.stderr.write(crashLog);
     return exitCode;
@@ -62,6 +56,8 @@ export async function supervise(
 interface ChildOptions {
   readonly entry?: string | undefined;
   readonly argv: readonly string[];
+  readonly task?: Task;
+  /** Ends the command without a result. */
   readonly abandon?: AbortSignal | undefined;
   /** For a command with several jobs: its standard input, the name of the current job, and the receiver of each result. */
   readonly input?: string;
@@ -87,8 +83,8 @@ function nodeOptions(): readonly string[] {
 
 export async function runChild(options: ChildOptions): Promise<ChildEnd> {
   const { entry = fileURLToPath(new URL('./supervised-process.js', import.meta.url)) } = options;
-  const { argv, abandon, input, subject, onResult } = options;
-  const args = [...nodeOptions(), entry, String(process.pid), ...argv];
+  const { argv, task = null, abandon, input, subject, onResult } = options;
+  const args = [...nodeOptions(), entry, String(process.pid), JSON.stringify(task), ...argv];
   const child = spawn(process.execPath, args, {
     stdio: childStdio(input === undefined ? 'inherit' : 'pipe'),
   });

@@ -5,10 +5,14 @@ describe('an invalid command line gives a one-line error', () => {
   it.each<[string, readonly string[], RegExp]>([
     [
       'a model without a committed export',
-      ['check', 'MCPaxosSmall'],
+      ['conform', 'MCPaxosSmall'],
       /too large to commit; use "check MCPaxosSmall --tlc"/,
     ],
-    ['an unknown model', ['check', 'MCPaxosTiney'], /unknown model MCPaxosTiney; did you mean MCPaxosTiny\?/],
+    [
+      'an unknown model',
+      ['conform', 'MCPaxosTiney'],
+      /unknown model MCPaxosTiney; did you mean MCPaxosTiny\?/,
+    ],
     ['an unknown command', ['chek'], /unknown command 'chek' \(Did you mean check\?\)/],
     ['an unknown option', ['check', '--jsn'], /unknown option '--jsn'/],
     [
@@ -27,7 +31,7 @@ describe('an invalid command line gives a one-line error', () => {
     ['a directory that is not a project', ['--project', '/', 'models'], /models\.json/],
     [
       'a report that cannot be written',
-      ['check', 'MCPaxosOne', '--junit', 'package.json/report.xml'],
+      ['conform', 'MCPaxosOne', '--junit', 'package.json/report.xml'],
       /report\.xml: cannot write/,
     ],
   ])('%s', async (_, args, pattern) => {

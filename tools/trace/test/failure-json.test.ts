@@ -5,7 +5,7 @@ import { expectOneLine, synod } from './synod.js';
 describe('a command that fails with --json', () => {
   it.each([
     [['explore', 'nowhere/No.tla'], 'nowhere/No.tla: cannot read the module: no such file'],
-    [['check', 'MCPaxosTini'], 'unknown model MCPaxosTini; did you mean MCPaxosTiny?'],
+    [['conform', 'MCPaxosTini'], 'unknown model MCPaxosTini; did you mean MCPaxosTiny?'],
     [
       ['validate', 'traces/executions/paxos.ndjson', '--model', 'MCPaxosTiny', '--graph', 'x.dot'],
       'specify either --model or --graph, not both',

@@ -1,6 +1,6 @@
 // Every option of every command: none may be lost without a word.
 import type { Command, Option } from 'commander';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { reportRequest } from '../src/checker/reports/request.js';
 import { program } from '../src/program.js';
 
@@ -42,22 +42,13 @@ describe.each(commands)('synod %s', (name, command) => {
         );
   });
 
-  const selecting = valued(command).filter(({ long }) => /^--(?:cfg|spec|map|graph|model)$/.test(long ?? ''));
-  // `check` refuses them instead.
-  it.each((name === 'check' ? [] : selecting).map((option) => option.long ?? ''))(
-    'lists a %s that is overridden',
-    async (flag) => {
-      const warn = vi.spyOn(console, 'error').mockReturnValue();
-      const listed = async (first: string) => {
-        warn.mockClear();
-        const options = await parse([...words, flag, first, `${flag}=last`]);
-        expect(options[flag.slice(2)]).toBe('last');
-        return JSON.stringify([options['overridden'], warn.mock.calls]);
-      };
-      expect(await listed('first')).toContain(`${flag} first`);
-      expect(await listed('./last')).toBe('[null,[]]');
-    },
+  const selecting = valued(command).filter(({ long }) =>
+    /^--(?:cfg|config|spec|map|graph|model)$/.test(long ?? ''),
   );
+  it.each(selecting.map((option) => option.long ?? ''))('refuses a second %s', async (flag) => {
+    await expect(parse([...words, flag, 'a', `${flag}=b`])).rejects.toThrow(`${flag} b overrides ${flag} a`);
+    expect(await parse([...words, flag, './a', `${flag}=a`])).toHaveProperty(flag.slice(2), 'a');
+  });
 
   it('has its report files replaced on every exit', () => {
     const flags = flagsOf(command)
@@ -70,21 +61,11 @@ describe.each(commands)('synod %s', (name, command) => {
 });
 
 it('takes an odd value after an equals sign, or if it is no option', async () => {
-  expect(await parse(['validate', 't', '--map=--strict'])).toMatchObject({ map: '--strict' });
+  expect(await parse(['validate', 't', '--map=--json'])).toMatchObject({ map: '--json' });
   expect(await parse(['history', 'h', '--initial', '-1'])).toMatchObject({ initial: '-1' });
-  expect(await parse(['drive', '--', 'app', '--spec', '--strict'])).not.toHaveProperty('strict');
+  expect(await parse(['drive', '--', 'app', '--spec', '--json'])).not.toHaveProperty('json');
 });
 
 it('refuses an option of the command as the value of --project before it', async () => {
-  await expect(parse(['--project', '--strict', 'validate', 't'])).rejects.toThrow('--project needs a value');
+  await expect(parse(['--project', '--json', 'validate', 't'])).rejects.toThrow('--project needs a value');
 });
-
-it.each(['--cfg', '--config', '--spec', '--map', '--graph', '--model'])(
-  'synod check refuses a second %s',
-  async (flag) => {
-    await expect(parse(['check', 'run.ndjson', flag, 'a', flag, 'b'])).rejects.toThrow(
-      `${flag} b overrides ${flag} a`,
-    );
-    await parse(['check', 'run.ndjson', flag, 'a', flag, 'a', '--timeout', '1', '--timeout', '2']);
-  },
-);

@@ -147,7 +147,7 @@ it.each(['validate', 'coverage'])('synod %s --fresh', slow, async (command) => {
 const strictVote = { package: 'paxos', file: 'Phase2b.js', from: 'm.bal >= at(', to: 'm.bal > at(' };
 
 it('synod check --fresh', slow, async () => {
-  const args = ['check', 'MCPaxosOne', '--fresh'];
+  const args = ['conform', 'MCPaxosOne', '--fresh'];
   expectRun(await synod(args), 0, 'MCPaxosOne');
   expectRun(await synodWith(strictVote, args), 1, 'Phase2b');
 });

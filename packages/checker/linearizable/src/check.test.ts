@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isLinearizableByBruteForce, randomHistory } from '../test/brute-force.js';
-import { checkLinearizability } from './check.js';
+import { searchHistory } from './check.js';
 import { type HistoryEvent, operationsOf } from './history.js';
 import type { Model } from './model.js';
 import { queue, unorderedQueue } from './models/collections.js';
@@ -9,7 +9,7 @@ import { register } from './models/register.js';
 import { store } from './models/store.js';
 import { canonical } from './values.js';
 
-describe('checkLinearizability', () => {
+describe('searchHistory', () => {
   it.each<[string, Model, Parameters<typeof randomHistory>[1]]>([
     ['a register', register(), ['read', 'write', 'cas']],
     ['a mutex', mutex(), ['acquire', 'release']],
@@ -23,7 +23,7 @@ describe('checkLinearizability', () => {
     for (let seed = 1; seed <= 40; seed++) {
       const history = randomHistory(seed, operations);
       const expected = isLinearizableByBruteForce(operationsOf(history), model);
-      const verdict = checkLinearizability(history, model);
+      const verdict = searchHistory(history, model);
       verdicts[`${expected}`]++;
       // The counterexample must be non-linearizable by itself.
       const isViolation =
@@ -62,10 +62,10 @@ describe('checkLinearizability', () => {
         ...done('write', 2),
         ...done('read', 1),
       ];
-      expect(checkLinearizability(history, register()).type).toBe('linearizable');
-      expect(
-        checkLinearizability([...history, ...done('write', 0), ...done('read', 1)], register()).type,
-      ).toBe('not-linearizable');
+      expect(searchHistory(history, register()).type).toBe('linearizable');
+      expect(searchHistory([...history, ...done('write', 0), ...done('read', 1)], register()).type).toBe(
+        'not-linearizable',
+      );
     },
   );
 });

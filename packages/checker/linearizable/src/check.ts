@@ -1,17 +1,11 @@
-import {
-  checkOptionNames,
-  HistoryError,
-  type HistoryEvent,
-  type Operation,
-  operationsOf,
-} from './history.js';
+import type { Unchecked } from '@synod/checklist/internal';
+import { type HistoryEvent, type Operation, operationsOf } from './history.js';
 import { type Deadline, minimizeCounterexample } from './minimize.js';
 import type { Model } from './model.js';
 import { isQueue } from './models/collections.js';
 import { findQueueViolation } from './models/queue-violations.js';
-import { isTrusted, type ObservedModel, observeModel } from './observe-model.js';
 import { type Partition, projectOntoParts, splitIntoObjects } from './partition.js';
-import { returnsValue, unusedFieldsOf } from './read/unused-fields.js';
+import { unusedFieldsOf } from './read/unused-fields.js';
 import { countResults, type ResultCounts } from './result-counts.js';
 import { findOversubscribed, type RevisionWindow, revisionWindows } from './revisions/free-revisions.js';
 import { assignIntervals } from './revisions/intervals.js';
@@ -39,24 +33,22 @@ export interface Limits {
   readonly configurations?: number | undefined;
 }
 
-const limitNames: Record<keyof Limits, true> = { seconds: true, configurations: true };
-
 export type Verdict = Linearizable | NotLinearizable | Unknown;
 
 export interface Linearizable {
   readonly type: 'linearizable';
   /** The number of operations checked, excluding failed ones. */
   readonly operations: number;
-  /** The number of checked operations with an unknown outcome. If every outcome is unknown, the verdict is vacuous. */
+  /** The number of checked operations with an unknown outcome. */
   readonly unknown: number;
   /** The number of objects, such as keys, that were checked independently. */
   readonly objects: number;
-  /** How many results the model compared. If it compared none, the verdict is vacuous. */
+  /** How many results the model compared. */
   readonly results?: ResultCounts;
   /** The fields of events that were not read, if any. A result under such a name was not checked. */
   readonly unusedFields?: readonly string[];
-  /** Likely mistakes in a custom model that can hide a violation, if any. Each has the name of its waiver. */
-  readonly modelWarnings?: readonly ('null-state' | 'mutated-state' | 'uncompared-results')[];
+  /** The warnings and the allowed doubts, if any. */
+  readonly unchecked?: readonly Unchecked[];
 }
 
 export interface NotLinearizable {
@@ -82,8 +74,11 @@ export interface NotLinearizable {
 
 export interface Unknown {
   readonly type: 'unknown';
-  /** The limit that was reached. */
-  readonly reason: 'time' | 'memory';
+  /** The limit that was reached, or `doubt` if the search cannot be relied on. */
+  readonly reason: 'time' | 'memory' | 'doubt';
+  /** For a doubt: what it is, and what to do. */
+  readonly message?: string;
+  readonly unchecked?: readonly Unchecked[];
   /** The key of the object that exceeded the limit, if the history has several objects. */
   readonly key?: unknown;
 }
@@ -98,52 +93,20 @@ interface Subhistory {
 }
 
 /**
- * Checks whether a history is linearizable with respect to a model.
+ * Searches for a linearization, however little that shows.
  *
  * @throws HistoryError if the history is malformed, or has operations that the model does not support
  */
-export function checkLinearizability(
-  history: Iterable<HistoryEvent>,
-  model: Model,
-  limits: Limits = {},
-): Verdict {
-  checkOptionNames(limits, limitNames, 'checkLinearizability');
-  if (!(Symbol.iterator in Object(history)))
-    throw new HistoryError('syntax', '"history" for checkLinearizability must be an array of events.');
-  const events = [...history];
-  const paired = operationsOf(events);
-  // Without operations no step is taken, so anything has always passed for a model.
-  if (paired.length === 0 ? !model : typeof Object(model).step !== 'function')
-    throw new HistoryError('model', '"model" for checkLinearizability must be a model, such as register().');
-  const operations = paired.map((operation) => withKeyInArguments(operation, model));
-  const observed = paired.length === 0 || isTrusted(model) ? undefined : observeModel(model);
-  const verdict = checkOperations(operations, observed?.model ?? model, limits);
+export function searchHistory(events: readonly HistoryEvent[], model: Model, limits: Limits = {}): Verdict {
+  const operations = operationsOf(events).map((operation) => withKeyInArguments(operation, model));
+  const verdict = checkOperations(operations, model, limits);
   if (verdict.type !== 'linearizable') return verdict;
   const unusedFields = unusedFieldsOf(events);
-  const modelWarnings = observed === undefined ? [] : warningsOf(observed, model, operations);
   return {
     ...verdict,
     results: countResults(operations, model),
     ...(unusedFields.length > 0 && { unusedFields }),
-    ...(modelWarnings.length > 0 && { modelWarnings }),
   };
-}
-
-function warningsOf(
-  observed: ObservedModel,
-  model: Model,
-  operations: readonly Operation[],
-): NonNullable<Linearizable['modelWarnings']> {
-  const ignoresResult = operations.some(({ f, arguments: args, answer }) => {
-    if (answer === undefined || model.resultUse?.(f, args, answer) === 'acknowledgement') return false;
-    const isRevisionOfWrite = !returnsValue.test(f) && model.revision?.(f, args, answer) !== undefined;
-    return !isRevisionOfWrite && observed.model.resultUse?.(f, args, answer) === 'ignored';
-  });
-  return [
-    ...(observed.falsyStates.size > 0 ? (['null-state'] as const) : []),
-    ...(observed.hasMutatedState() ? (['mutated-state'] as const) : []),
-    ...(ignoresResult ? (['uncompared-results'] as const) : []),
-  ];
 }
 
 function checkOperations(operations: readonly Operation[], model: Model, limits: Limits): Verdict {

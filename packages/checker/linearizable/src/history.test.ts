@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkLinearizability } from './check.js';
+import { searchHistory } from './check.js';
 import type { HistoryEvent } from './history.js';
 import { register } from './models/register.js';
 
@@ -12,7 +12,7 @@ const read = (type: unknown, value: number) => [
   { process: 0, type, f: 'read', value },
 ];
 const afterWrite = (events: readonly unknown[]) =>
-  checkLinearizability([...write, ...events] as HistoryEvent[], register()).type;
+  searchHistory([...write, ...events] as HistoryEvent[], register()).type;
 const syntaxErrorAt = (event: number) => expect.objectContaining({ code: 'syntax', event });
 
 test.each(['OK', ':ok', 'return', undefined])('does not pass a wrong read of type %s', (type) => {
@@ -49,7 +49,7 @@ test.each([
     { process: 0, type: 'invoke', f: 'read' },
     { process: 0, type: 'ok', f: 'read', ...fields },
   ] as HistoryEvent[];
-  const verdict = checkLinearizability(history.values(), register());
+  const verdict = searchHistory(history, register());
   expect(verdict.type === 'linearizable' && verdict.unusedFields).toEqual(unused);
 });
 
@@ -62,7 +62,7 @@ test('leaves keys with private fields to a custom model', () => {
   }
   const history = write.map((event) => ({ ...event, key: new Id() })) as HistoryEvent[];
   const model = { name: 'cell', init: 0, parts: () => ['a'], step: () => 1 };
-  expect(checkLinearizability(history, model).type).toBe('linearizable');
+  expect(searchHistory(history, model).type).toBe('linearizable');
 });
 
 test.each([
@@ -76,6 +76,6 @@ test.each([
 ])('a pass whose events have the %s %j lists %j', (field, values, unused) => {
   const events = [...write, ...write.map((event) => ({ ...event, process: 1 }))];
   const history = events.map((event, index) => ({ ...event, [field]: values[index] })) as HistoryEvent[];
-  const verdict = checkLinearizability(history, register());
+  const verdict = searchHistory(history, register());
   expect(verdict.type === 'linearizable' && verdict.unusedFields).toEqual(unused);
 });

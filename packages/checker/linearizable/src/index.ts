@@ -5,13 +5,13 @@
  */
 
 export {
-  checkLinearizability,
   type Limits,
   type Linearizable,
   type NotLinearizable,
   type Unknown,
   type Verdict,
 } from './check.js';
+export { checkLinearizability } from './conclude.js';
 export { HistoryError, type HistoryEvent, type Operation } from './history.js';
 export type { Model, Projection, ResultUse, Revision } from './model.js';
 export { type ModelOptions, modelFor } from './models/catalogue.js';

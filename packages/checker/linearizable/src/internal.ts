@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { searchHistory } from './check.js';
+export { type Examined, examineHistory, unusedFieldRemark } from './examine.js';
 export { operationsOf } from './history.js';
 export { modelNamed, modelNames } from './models/catalogue.js';
-export { observeModel } from './observe-model.js';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { checkLinearizability } from './check.js';
+import { searchHistory } from './check.js';
 import type { HistoryEvent } from './history.js';
 import type { Model } from './model.js';
 import { queue, unorderedQueue } from './models/collections.js';
@@ -37,7 +37,7 @@ function checkWithSlowModel(secondsPerStep: number, seconds: number): Summary {
       return model.step(...call);
     },
   };
-  const verdict = checkLinearizability(history, slow, { seconds });
+  const verdict = searchHistory(history, slow, { seconds });
   const { part = [], isShortest } = verdict.type === 'not-linearizable' ? verdict : {};
   return { length: part.length, isShortest, elapsedSeconds: now / 1000 };
 }
@@ -56,7 +56,7 @@ it('allows time for minimization even if the search has reached the deadline', (
 
 /** The lines of the counterexample's operations. */
 function counterexampleLines(text: string, model: Model): readonly unknown[] {
-  const verdict = checkLinearizability(readHistory(text).events, model);
+  const verdict = searchHistory(readHistory(text).events, model);
   return verdict.type === 'not-linearizable' ? verdict.part.map(({ line }) => line) : [];
 }
 

@@ -10,6 +10,8 @@ export interface Model<State = unknown> {
   /** The name, for reports. */
   readonly name: string;
   readonly init: State;
+  /** Whether `init` stands for a write before the history, so that reads alone examine something. */
+  readonly hasInitialValue?: boolean;
   /**
    * Applies one operation.
    *

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkLinearizability } from './check.js';
+import { checkLinearizability } from './conclude.js';
 import type { HistoryEvent } from './history.js';
 import type { Model } from './model.js';
 import { register } from './models/register.js';
@@ -11,8 +11,12 @@ const call = (f: string, args: unknown, result: unknown): HistoryEvent[] => [
 const increments = (second: number) => [...call('increment', null, 1), ...call('increment', null, second)];
 
 function outcome(history: readonly HistoryEvent[], model: Model) {
-  const verdict = checkLinearizability(history, model);
-  return (verdict.type === 'linearizable' && verdict.modelWarnings?.join()) || verdict.type;
+  const verdict = checkLinearizability(history, model, { allow: ['no-responses', 'unobserved-writes'] });
+  if (verdict.type !== 'unknown') return verdict.type;
+  const open = verdict.unchecked?.filter(({ status }) => status === 'undecided');
+  return (
+    open?.map(({ waiver }) => waiver).join() ?? (verdict.message?.includes('in place') && 'mutated-state')
+  );
 }
 
 test.each<[string, number, (n: number, ...rest: unknown[]) => unknown]>([
@@ -42,7 +46,7 @@ test.each([
 test('trusts a built-in model, but not a copy with another step', () => {
   const history = [...call('delete', null, null), ...call('read', null, null)];
   expect(outcome(history, register(0))).toBe('linearizable');
-  expect(outcome(history, { ...register(0), step: () => false })).toBe('null-state,uncompared-results');
+  expect(outcome(history, { ...register(0), step: () => false })).toBe('uncompared-results,null-state');
 });
 
 test('keeps the methods of a class, whose states have cycles', () => {
@@ -67,7 +71,7 @@ test('keeps the methods of a class, whose states have cycles', () => {
 
 test.each([
   [0, 'mutated-state'],
-  [1, 'not-linearizable'],
+  [1, 'mutated-state'],
 ])('reads an init getter for each key, so a read of %d is %s', (value, expected) => {
   const model: Model<{ value: unknown }> = {
     name: 'cell',
@@ -102,7 +106,7 @@ test('takes a declared acknowledgement as one, but not an empty read', () => {
   expect(outcome([...write, ...call('read', null, null)], model)).toBe('uncompared-results');
 });
 
-test('warns of a mutex that rejects with null', () => {
+test('doubts a mutex that rejects with null', () => {
   const acquire = call('acquire', null, null);
   const model: Model = { name: 'mutex', init: false, step: (isHeld) => (isHeld === true ? null : true) };
   expect(outcome(acquire, model)).toBe('linearizable');

@@ -25,7 +25,7 @@ const maxStepsPerOperation = 1000;
 const otherResults = [true, false, null, -1, 'another result'];
 
 /** Node's `inspect` and `isDeepStrictEqual` see more than the default, but a browser has neither. */
-interface Inspector {
+export interface Inspector {
   readonly describe: (value: unknown) => string;
   readonly isEqual: (a: unknown, b: unknown) => boolean;
 }
@@ -56,7 +56,17 @@ export function isTrusted(model: Model): boolean {
   return trustedSteps.has(Reflect.get(model, 'step'));
 }
 
-export function observeModel(custom: Model, { describe, isEqual }: Inspector = byContents): ObservedModel {
+interface ObserveOptions {
+  readonly inspector?: Inspector | undefined;
+  /** Whether the states that would be listed in `falsyStates` reject the result instead. */
+  readonly rejectsSuspects?: boolean;
+}
+
+export function observeModel(
+  custom: Model,
+  { inspector = byContents, rejectsSuspects }: ObserveOptions,
+): ObservedModel {
+  const { describe, isEqual } = inspector;
   const falsyStates = new Set<unknown>();
   const samples = new Map<string, Step[]>();
   const step: Model['step'] = (state, f, args, result) => {
@@ -69,8 +79,10 @@ export function observeModel(custom: Model, { describe, isEqual }: Inspector = b
       if (
         hasOtherType ||
         (mayDependOnResult && attempt(() => custom.step(state, f, args, undefined)) !== next)
-      )
+      ) {
+        if (rejectsSuspects === true) return undefined;
         falsyStates.add(next);
+      }
     }
     const sample = samples.get(f) ?? [];
     if (result !== undefined && sample.length < maxStepsPerOperation)
@@ -112,7 +124,10 @@ export function observeModel(custom: Model, { describe, isEqual }: Inspector = b
 
 /** A spread would lose the methods of a class. */
 function boundMethods(custom: Model): Partial<Model> {
-  const names = 'outcomes key reads answer parts on order revision reportedChanges observations'.split(' ');
+  const names =
+    'outcomes key reads answer parts on order revision reportedChanges observations hasInitialValue'.split(
+      ' ',
+    );
   return Object.fromEntries(
     names.map((name) => {
       const member: unknown = Reflect.get(custom, name);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from './check.js';
+import { searchHistory } from './check.js';
 import type { HistoryEvent } from './history.js';
 import type { Model } from './model.js';
 import { queue } from './models/collections.js';
@@ -15,8 +15,8 @@ function call(f: string, args: unknown, result: unknown, process = 0): readonly 
 
 function isAccepted(written: unknown, read: unknown): readonly boolean[] {
   return [
-    checkLinearizability([...call('write', written, written), ...call('read', null, read)], register()),
-    checkLinearizability([...call('enqueue', written, written), ...call('dequeue', null, read)], queue()),
+    searchHistory([...call('write', written, written), ...call('read', null, read)], register()),
+    searchHistory([...call('enqueue', written, written), ...call('dequeue', null, read)], queue()),
   ].map(({ type }) => type === 'linearizable');
 }
 
@@ -67,7 +67,7 @@ it.each([Set, Hidden])(
     const a = call('add', 'a', null, 1);
     const b = call('add', 'b', null, 2);
     const verdicts = ['ab', 'ba', ''].map(
-      (read) => checkLinearizability([a[0], b[0], a[1], b[1], ...call('read', null, read)], model).type,
+      (read) => searchHistory([a[0], b[0], a[1], b[1], ...call('read', null, read)], model).type,
     );
     expect(verdicts).toEqual(['linearizable', 'linearizable', 'not-linearizable']);
   },
@@ -105,7 +105,7 @@ it('merges equal decimals', () => {
   const round = [...calls.map(([invocation]) => invocation), ...calls.map(([, completion]) => completion)];
   const deposits = Array.from({ length: 2 }, () => round).flat();
   const verdicts = [12, 11].map(
-    (balance) => checkLinearizability([...deposits, ...call('balance', null, balance)], model).type,
+    (balance) => searchHistory([...deposits, ...call('balance', null, balance)], model).type,
   );
   expect(verdicts).toEqual(['linearizable', 'not-linearizable']);
 });
@@ -164,7 +164,7 @@ it.each<[string, (n: number) => object]>([
     },
   };
   const verdicts = [1, 0].map(
-    (result) => checkLinearizability([...call('write', 1, null), ...call('read', null, result)], model).type,
+    (result) => searchHistory([...call('write', 1, null), ...call('read', null, result)], model).type,
   );
   expect(verdicts).toEqual(['linearizable', 'not-linearizable']);
 });

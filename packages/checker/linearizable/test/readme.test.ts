@@ -13,7 +13,7 @@ test('the README shows this example verbatim', () => {
 
 test('the example draws the diagram in the README', () => {
   expect(text('../README.md')).toContain(`\`\`\`text\n${verdictOf()}\n\`\`\``);
-  expect(verdictOf([])).toBe('linearizable');
+  expect(verdictOf([])).toBe('unknown');
 });
 
 test('an increment of unknown outcome may or may not take effect', () => {

@@ -1,12 +1,19 @@
 import { expect, it } from 'vitest';
-import { Checklist, denyWaivers, isDenyList, uncheckedLines } from './index.js';
+import {
+  allowancesOf,
+  Checklist,
+  type RemarkOptions,
+  remarkOptionKinds,
+  settle,
+  uncheckedLines,
+} from './index.js';
 
 const safe = { kind: 'invariant', name: 'Safe' } as const;
 const live = { kind: 'property', name: 'Live' } as const;
 
 const outcomes = {
   pass: (list) => list.pass(safe, { unit: 'states', count: 1 }),
-  waive: (list) => list.waive(safe, 'option'),
+  waive: (list) => list.remark(safe, 'option'),
   undecided: (list) => list.leaveUndecided(safe, 'timed out'),
   fail: (list) => list.fail(safe),
 } satisfies Record<string, (list: Checklist) => void>;
@@ -32,10 +39,10 @@ it.each([0, Number.NaN])('does not pass a check that examined %d states', (exami
   expect(list.conclude().verdict).toBe('inconclusive');
 });
 
-it('passes with a waiver, and never lists the waived check as passed', () => {
+it('passes with a limit of scope, and never lists that check as passed', () => {
   const list = new Checklist([safe, live]);
   list.pass(safe, { unit: 'states', count: 3 });
-  list.waive(live, 'finite-trace');
+  list.remark(live, 'finite-trace');
   const { verdict, passed, unchecked } = list.conclude();
   expect([verdict, passed]).toEqual(['passed', [safe]]);
   expect(uncheckedLines(unchecked)).toEqual([
@@ -78,7 +85,7 @@ it('rejects an outcome for a check that is not listed', () => {
 });
 
 it('lists a count that falls short of its total', () => {
-  const shortfall = { waiver: 'option', cause: 'a limit was set' } as const;
+  const shortfall = { remark: 'option', cause: 'a limit was set' } as const;
   const conclude = (evidence: { count: number; shortfall?: typeof shortfall }) => {
     const list = new Checklist([safe]);
     list.pass(safe, { unit: 'states', total: 3, ...evidence });
@@ -91,24 +98,70 @@ it('lists a count that falls short of its total', () => {
   expect(conclude({ count: 0, shortfall })).toEqual(['inconclusive', 'only 0 of 3 states']);
 });
 
-it.each([
-  ['constraint', 'inconclusive'],
-  ['no-fair-behaviour', 'inconclusive'],
-  ['vacuous', 'inconclusive'],
-  ['all', 'inconclusive'],
-  ['simulation', 'passed'],
-] as const)('denying %s makes a check with two waivers %s', (name, verdict) => {
-  const list = new Checklist([safe, live]);
+function doubted(allowed: RemarkOptions['allow'] = []): Checklist {
+  const list = new Checklist([safe, live], allowed);
   list.pass(safe, { unit: 'states', count: 1 });
-  list.waive(live, 'constraint');
-  list.waive(live, 'no-fair-behaviour');
-  const options = { deny: [name] };
+  list.remark(live, 'simulation');
+  list.remark(live, 'unreached-premise');
+  list.remark(live, 'no-fair-behaviour');
+  return list;
+}
+
+it.each<[RemarkOptions, string]>([
+  [{}, 'inconclusive'],
+  [{ allow: ['no-fair-behaviour'] }, 'passed'],
+  [{ allow: ['no-fair-behaviour Live'] }, 'passed'],
+  [{ allow: ['no-fair-behaviour Safe'] }, 'inconclusive'],
+  [{ allow: ['cannot-fail'] }, 'inconclusive'],
+  [{ allow: ['no-fair-behaviour'], deny: ['never-enabled'] }, 'passed'],
+  [{ allow: ['no-fair-behaviour'], deny: ['unreached-premise'] }, 'inconclusive'],
+  [{ allow: ['no-fair-behaviour'], deny: ['suspicious'] }, 'inconclusive'],
+  [{ allow: ['no-fair-behaviour'], deny: ['no-fair-behaviour'] }, 'inconclusive'],
+])('with %j, a check with a doubt, a warning and a limit is %s', (options, verdict) => {
+  const list = doubted();
   expect(list.conclude(options).verdict).toBe(verdict);
-  expect(denyWaivers(list.conclude(), options)).toEqual(list.conclude(options));
+  expect(settle(list.conclude(), options).verdict).toBe(verdict);
+  expect(settle(doubted(options.allow).conclude(), { deny: options.deny }).verdict).toBe(verdict);
+  list.leaveUndecided(live, 'timed out');
+  expect(list.conclude(options).verdict).toBe('inconclusive');
   list.fail(safe);
   expect(list.conclude(options).verdict).toBe('violated');
 });
 
-it.each([[['vacous']], [['toString']], [['']], [[['option']]], ['vacuous']])('cannot deny %j', (value) => {
-  expect(isDenyList(value)).toBe(false);
+it("does not let one model's allowance accept the doubt of another", () => {
+  const parts = [doubted(['no-fair-behaviour']), doubted()];
+  for (const order of [parts, parts.toReversed()]) {
+    const whole = new Checklist();
+    for (const part of order) whole.include(part.conclude(), 'a model');
+    expect(whole.conclude().verdict).toBe('inconclusive');
+  }
 });
+
+it('prints the line that allows a doubt', () => {
+  expect(uncheckedLines(doubted().conclude().unchecked)).toEqual([
+    'not checked: property Live: random walks are not exhaustive',
+    'warning unreached-premise: property Live: its premise is never true',
+    'doubt no-fair-behaviour: property Live: the model has no fair behaviour. To accept this, add to the cfg file: \\* synod: allow no-fair-behaviour Live',
+  ]);
+});
+
+it('warns about an allowance that nothing needs, unless another command could need it', () => {
+  const allow = ['no-fair-behaviour', 'cannot-fail', 'skipped-lines'] as const;
+  const { verdict, unchecked } = settle(doubted(allow).conclude(), {}, allowancesOf('model', allow));
+  expect(verdict).toBe('passed');
+  expect(unchecked.filter(({ waiver }) => waiver === 'unused-allowance')).toMatchObject([
+    { name: 'allow cannot-fail' },
+  ]);
+});
+
+it.each([
+  [['vacuous']],
+  [['all']],
+  [['simulation']],
+  [['toString']],
+  [['']],
+  [[['no-states']]],
+  ['no-states'],
+])('can neither allow nor deny %j', (value) =>
+  expect(Object.values(remarkOptionKinds).map(([, isValid]) => isValid(value))).toEqual([false, false]),
+);

@@ -41,6 +41,6 @@ function howToAllow(
     frontEnds.some((one) => raisedBy[one].includes(waiver));
   if (isRaisedBy('model', 'proof', 'equivalence'))
     return `To accept this, add to the cfg file: \\* synod: allow ${allowance}`;
-  if (isRaisedBy('trace')) return `To accept this, pass ${flag} (in the library, ${option})`;
+  if (isRaisedBy('trace', 'history')) return `To accept this, pass ${flag} (in the library, ${option})`;
   return `To accept this, pass ${isRaisedBy('schedules') ? option : flag}`;
 }

@@ -153,6 +153,6 @@ it('a changed guard has its line in the TypeScript source', slow, async () => {
   writeFileSync(file, code.replace('m.bal >= at(', 'm.bal >  at('));
   onTestFinished(() => writeFileSync(file, code));
   const synod = join(project, 'node_modules/.bin/synod');
-  const { output } = await runWithEmptyHome(synod, ['check', 'MCPaxosOne'], project);
+  const { output } = await runWithEmptyHome(synod, ['conform', 'MCPaxosOne'], project);
   expect(output).toMatch(/Phase2b is not the same formula.*\n.*packages\/paxos\/src\/Phase2b\.ts:12 /);
 });

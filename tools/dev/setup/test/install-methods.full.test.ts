@@ -35,7 +35,7 @@ it.each(methods)('%s: the models conform', slow, async (name, args, files) => {
   const synod = join(project, 'node_modules/.bin/synod');
   const { status, output } = await runWithEmptyHome(
     synod,
-    ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
+    ['conform', 'MCPaxosOne', 'MCMultiPaxosOne'],
     project,
   );
   expect(countConforming(output), output).toBe(2);

@@ -73,7 +73,7 @@ describe('from the tarball, with npm,', () => {
     async () => {
       const { status, output } = await runWithEmptyHome(
         join(project, 'node_modules/.bin/synod'),
-        ['check', ...models],
+        ['conform', ...models],
         project,
       );
       expect(countConforming(output), output).toBe(models.length);

@@ -199,7 +199,7 @@ it.skipIf(chromium.path === undefined)(
     expect((await styleOf('.tla .keyword'))['color']).not.toBe(light['color']);
 
     await page.setViewport({ width: 375, height: 800 });
-    for (const path of ['docs/reference/reasonFor('html')', 'docs/reference/verdicts.html', 'docs/index.html']) {
+    for (const path of ['docs/reference/remarks.html', 'docs/reference/verdicts.html', 'docs/index.html']) {
       await visit(path);
       await page.waitForSelector('td', { visible: true });
       const rightEdges = await page.$$eval('td, td code', (cells) =>

@@ -1,8 +1,9 @@
 // Commander keeps only the last value of each option, and takes any word for a value. This reads what the user typed.
+import { resolve } from 'node:path';
 import { type Command, CommanderError, type Option } from 'commander';
 
 /** One occurrence of an option. `option` is undefined if the command does not have it. */
-export interface GivenOption {
+interface GivenOption {
   readonly flag: string;
   readonly option: Option | undefined;
   readonly value?: string | undefined;
@@ -10,21 +11,15 @@ export interface GivenOption {
   readonly isSeparate?: boolean;
 }
 
-export interface ScannedArguments {
-  /** The innermost command that the arguments name. */
-  readonly command: Command;
-  readonly operands: readonly string[];
-  readonly options: readonly GivenOption[];
-}
+/** The options that name something to check. A second value would silently replace the first. */
+const selectingOptions = new Set(
+  'cfg config spec model graph map object replay always-possible until'.split(' '),
+);
 
-/** @param extraOptions options to recognize besides those of the named commands */
-export function scanArguments(
-  root: Command,
-  args: readonly string[],
-  extraOptions: readonly Option[] = [],
-): ScannedArguments {
+/** @throws CommanderError if an option, or the value of one, would be lost */
+export function rejectLostOptions(root: Command, args: readonly string[]): void {
   let command = root;
-  const known = [...root.options, ...extraOptions];
+  const known = [...root.options];
   const operands: string[] = [];
   const options: GivenOption[] = [];
   const rest = [...args];
@@ -46,16 +41,16 @@ export function scanArguments(
   }
   // An option of the root may precede the command whose option it swallows, so this waits until all are known.
   for (const given of options) rejectSwallowedOption(given, known);
-  return { command, operands, options };
+  for (const given of options) rejectOverriddenOption(given, options);
 }
 
 const flagOf = (word: string): string => word.split('=', 1)[0] ?? word;
 
-export function findOption(options: readonly Option[], flag: string): Option | undefined {
+function findOption(options: readonly Option[], flag: string): Option | undefined {
   return options.find(({ long, short }) => flag === long || flag === short);
 }
 
-/** The shell drops an unset variable, so `--junit $UNSET --invariants` would lose `--invariants`. */
+/** The shell drops an unset variable, so `--junit $UNSET --together` would lose `--together`. */
 function rejectSwallowedOption(
   { flag, option, value, isSeparate }: GivenOption,
   known: readonly Option[],
@@ -68,6 +63,18 @@ function rejectSwallowedOption(
   throw usageError(
     `${flag} needs ${expected}, but is followed by ${found}. If that is the value, write ${flag}=${value}`,
   );
+}
+
+function rejectOverriddenOption(
+  { flag, option, value = '' }: GivenOption,
+  all: readonly GivenOption[],
+): void {
+  if (option === undefined || !selectingOptions.has(option.name())) return;
+  const last = all.findLast((other) => other.option === option)?.value ?? '';
+  if (resolve(last) !== resolve(value))
+    throw usageError(
+      `${flag} ${last} overrides ${flag} ${value}: remove one, or run the command once for each`,
+    );
 }
 
 export const usageError = (message: string): CommanderError => new CommanderError(2, 'synod.usage', message);

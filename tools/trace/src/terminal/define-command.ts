@@ -19,7 +19,7 @@ export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 /**
  * Defines a command's description, arguments, options and examples from its help text, one per line. An option's line
  * also determines its parsing: the value's placeholder selects the parser, "(required)" makes the option mandatory,
- * "(hidden)" omits it from the help, and a last "[tag, tag]" tells `synod check` how to take it over.
+ * and "(hidden)" omits it from the help.
  *
  * @param overrides adjustments by option name, for settings that the help text cannot express
  */
@@ -104,45 +104,36 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   path: (path, previous = []) => [...(previous as readonly string[]), path],
 };
 
-/**
- * `synod check` has every option of `explore` for its models, and of `validate` for its traces. Its help lists the
- * `common` ones. One that is `alone` needs that command itself, and one that `selects` says which traces are meant.
- */
-export type Tag = 'common' | 'alone' | 'selects';
-
-const tagsByOption = new WeakMap<Option, readonly string[]>();
-
-export const hasTag = (option: Option | undefined, tag: Tag): boolean =>
-  option !== undefined && tagsByOption.get(option)?.includes(tag) === true;
-
-function createOption(flags: string, text: string): Option {
-  const [, description = text, tags = ''] = /^(.*) \[((?:common|alone|selects|, )+)\]$/.exec(text) ?? [];
+function createOption(flags: string, description: string): Option {
   const option = new Option(flags, description.replace(/ \((?:required|hidden)\)$/, ''))
     .makeOptionMandatory(description.endsWith(' (required)'))
     .hideHelp(description.endsWith(' (hidden)'));
   const parser = parsers[/<([a-z/=]+)>/.exec(flags)?.[1] ?? ''];
   if (parser !== undefined) option.argParser(parser);
-  tagsByOption.set(option, tags.split(', '));
   return option;
 }
 
-const specificationHelp = `
---spec <file>        TLA+ module (NAME.tla) [common, selects]
---model <name>       bundled model; "synod models" lists them [selects]
---fresh              with --model: reload the model instead of using the cache
+/** The options that turn a module into a model. */
+export const moduleHelp = `
 --cfg <file>         TLC cfg file (default: NAME.cfg next to NAME.tla; no default for a TLC dump)
 --constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated
---library <path>     additional directory or jar to search for modules; can be repeated
+--library <path>     additional directory or jar to search for modules; can be repeated`;
+
+export const specificationHelp = `
+--spec <file>        TLA+ module (NAME.tla)
+--model <name>       bundled model; "synod models" lists them
+--fresh              with --model: reload the model instead of using the cache
 --events <events>    the actions that the program knows, such as 'Fail, Assign(ticket, agent)'; can be repeated
---graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file [selects]
+--graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file
 --tlc-output <file>  with --graph: TLC's console output, used to determine whether the graph is complete
 --variables <names>  with --graph: comma-separated variable names, in order, if the graph does not name them`;
 
 /** Adds the options that select a specification, which are the same for every command. */
 export function addSpecification(command: Command): Command {
-  return applyHelpText(command.optionsGroup('Specification options:'), specificationHelp).optionsGroup(
-    'Options:',
-  );
+  return applyHelpText(
+    command.optionsGroup('Specification options:'),
+    specificationHelp + moduleHelp,
+  ).optionsGroup('Options:');
 }
 
 /** Collects the values of an option that is given several times. */

@@ -6,9 +6,9 @@ import type { Command } from 'commander';
 import { isPattern } from '../terminal/patterns.js';
 import { shellQuote } from '../terminal/shell-quote.js';
 
-/** The commands that take only bundled models, with the options by which `explore` does the same for any module. */
+/** The commands that take only bundled models, with the options by which `check` does the same for any module. */
 const bundledOnly: ReadonlyMap<string, string> = new Map([
-  ['check', ''],
+  ['conform', ''],
   ['live', ''],
   ['simulate', ' --simulate'],
   ['show', ' --html report.html'],
@@ -26,8 +26,6 @@ export function commandForFile(command: Command): string | undefined {
     .map((path) => (isModule(path) ? path : withExtension(path, '.tla')))
     .find((path) => path !== undefined);
   const trace = command.args.find(isTrace);
-  if (command.name() === 'check' && command.args.some(existsSync)) return undefined;
-  if (command.name() === 'check') return module && `did you mean "synod check ${shellQuote(module)}"?`;
   const intro = `"synod ${command.name()}" is for the bundled models; for your own, run`;
   if (trace !== undefined) return `${intro} ${validation(trace, module)}`;
   return module && `${intro} "synod check ${shellQuote(module)}${options}"`;
@@ -43,15 +41,8 @@ export function ownModelRemedy(command: Command): string | undefined {
   return `give the module as --spec ${shellQuote(`${model}.tla`)}`;
 }
 
-/** `check` and `validate` expand patterns themselves. */
-const takesFiles: ReadonlySet<string> = new Set([
-  'coverage',
-  'history',
-  'translate',
-  'page',
-  'explore',
-  'prove',
-]);
+/** `check`, `explore` and `validate` expand patterns themselves. */
+const takesFiles: ReadonlySet<string> = new Set(['coverage', 'history', 'translate', 'page', 'prove']);
 
 /** cmd and PowerShell pass a pattern on as it is, and so does a POSIX shell if nothing matches. */
 export function patternRemedy(command: Command): string | undefined {
@@ -67,8 +58,9 @@ export function patternRemedy(command: Command): string | undefined {
 export function fileRemedy(command: Command): string | undefined {
   const { spec, cfg, model } = command.opts<{ spec?: string; cfg?: string; model?: string }>();
   const { args } = command;
-  if (command.name() === 'check') return undefined;
-  const takesModule = /^(?:explore|prove|translate)$/.test(command.name());
+  const takesModule =
+    /^(?:explore|prove|translate)$/.test(command.name()) ||
+    (command.name() === 'check' && !args.some(isTrace) && spec === undefined);
   if (!takesModule && command.options.every(({ long }) => long !== '--spec')) return undefined;
   const module = args.find(isModule);
   const strayCfg = [model ?? '', ...args].find(isCfg);

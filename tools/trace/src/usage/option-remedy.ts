@@ -28,7 +28,8 @@ const synonyms: readonly (readonly [names: string, usage: string])[] = [
 /** The flags of TLC and Apalache for which `explore` has no option. */
 const exploreRemedies: readonly (readonly [names: string, remedy: string])[] = [
   ['dump', 'write the state graph with "synod export --spec FILE.tla --out DIR"'],
-  ['expect', 'write `\\* synod: expect NAME` in the cfg file, and run "synod check"'],
+  ['expect', 'write `\\* synod: expect NAME` in the cfg file'],
+  ['tlc', 'use --engine tlc, or for the bundled models, "synod conform --tlc"'],
   ['userfile', 'Print and PrintT write to standard output, so redirect that'],
   ['view', 'to change how states are printed, add ALIAS to the cfg file'],
   [
@@ -54,6 +55,8 @@ export function optionRemedy(flag: string, command: Command): string | undefined
   const name = normalize(flag).startsWith('xmx') ? 'xmx' : normalize(flag);
   const isAmong = (names: string): boolean => names.split(' ').includes(name);
   const { options, registeredArguments } = command;
+  if (/^--(?:strict|invariants)$/.test(flag) && /^(?:check|validate|drive)$/.test(command.name()))
+    return 'remove it: that is always checked';
   const synonym = synonyms.find(
     ([names, usage]) => isAmong(names) && options.some(({ long }) => long === usage.split(/[ ,]/)[0]),
   );

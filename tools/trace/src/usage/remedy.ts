@@ -39,20 +39,13 @@ export async function withUsageRemedy(
   error: unknown,
   synod: Command,
   args: readonly string[],
-  typedName: string | undefined,
 ): Promise<unknown> {
   const command = chosenCommand(synod, args);
   if (error instanceof CommanderError) {
     const remedy = commandForFile(command) ?? (await syntaxRemedy(error, command, args));
     if (remedy === undefined) return error;
     const problem = error.message.replace(/\s*\(Did you mean.*|\.$/, '');
-    // `check` runs as another command, which the user has not typed.
-    const message = `${problem}; ${remedy}`;
-    return new CommanderError(
-      error.exitCode,
-      error.code,
-      typedName === 'check' ? message.replaceAll(/(?<=arguments for '|see "synod )\w+/g, typedName) : message,
-    );
+    return new CommanderError(error.exitCode, error.code, `${problem}; ${remedy}`);
   }
   if (!(error instanceof InputError)) return withPathRemedy(error, args);
   if (error.place.line !== undefined) return withFormulaRemedy(error, command);
@@ -106,7 +99,8 @@ function withFormulaRemedy(error: InputError, command: Command): InputError {
 export function printFileRemedy(synod: Command, args: readonly string[]): void {
   const command = chosenCommand(synod, args);
   let remedy = patternRemedy(command);
-  if (command.name() === 'validate') remedy ??= fileRemedy(command) ?? flagValueRemedy(command, args);
+  if (/^(?:check|validate)$/.test(command.name()))
+    remedy ??= fileRemedy(command) ?? flagValueRemedy(command, args);
   if (remedy !== undefined) console.error(`synod: ${remedy}`);
 }
 
@@ -196,14 +190,11 @@ function excessRemedy(command: Command, args: readonly string[]): string {
   }
   const misplaced = fileRemedy(command);
   if (misplaced !== undefined) return misplaced;
-  if (extra.endsWith('.tla'))
-    return command.name() === 'explore'
-      ? 'for several models, use "synod check"'
-      : `run the command separately for ${extra}`;
+  if (extra.endsWith('.tla')) return `run the command separately for ${extra}`;
   if (command.name() === 'eval') return 'put the expression in quotes';
   if (earlier?.required === true)
     return `${earlier.long} takes one value: put it in quotes${earlier.description.includes('repeated') ? ', or repeat the option' : ''}`;
-  if (command.name() === 'explore' && /^[A-Z]\w*=./.test(extra))
+  if (/^(?:check|explore)$/.test(command.name()) && /^[A-Z]\w*=./.test(extra))
     return `write \`CONSTANT ${extra.replace('=', ' = ')}\` in the cfg file`;
   return `remove ${shellQuote(extra)}, or see "${fullName(command)} --help" for the option that takes it`;
 }

@@ -41,7 +41,7 @@ describe.each([
     commands.map((block) => [block.slice(2, block.indexOf('\n')), block.slice(block.indexOf('\n') + 1)]),
   )('shows what `%s` prints', { timeout: 300_000 }, async (command, shown) => {
     // Checking all models is slow, and other tests assert the same rows.
-    const isCheckCommand = command === './synod check' || command === 'npm run conform';
+    const isCheckCommand = command === './synod conform' || command === 'npm run conform';
     const rows = rowsOf(shown).filter((row) => row !== '…');
     const [printed, expected] = isCheckCommand
       ? [checkedTable.filter((row) => rows.includes(row)).join('\n'), rows.join('\n')]

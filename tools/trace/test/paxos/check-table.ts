@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { synod } from '../synod.js';
 
-/** The expected output of `synod check`, one row per committed model, with ` | ` between columns and `T` for times. */
+/** The expected output of `synod conform`, one row per committed model, with ` | ` between columns and `T` for times. */
 export const checkedTable: readonly string[] = [
   'model | states | transitions | operators | invariants | steps refine | time | verdict',
   'MCConsensus | 4 | 3 | 2 | 2 | – | T | conforms',
@@ -35,12 +35,12 @@ const groups: Readonly<Record<string, 'small' | 'large'>> = {
   MCReplicatedLog: 'large',
 };
 
-/** Runs `synod check` on a group of models, and asserts that it prints the expected rows. */
+/** Runs `synod conform` on a group of models, and asserts that it prints the expected rows. */
 export async function expectChecked(group: 'small' | 'large' | 'others'): Promise<void> {
   const nameOf = (row: string): string => row.slice(0, row.indexOf(' '));
   const [head, ...all] = checkedTable;
   const rows = all.filter((row) => (groups[nameOf(row)] ?? 'others') === group);
-  const { status, stdout } = await synod(['check', ...rows.map(nameOf)]);
+  const { status, stdout } = await synod(['conform', ...rows.map(nameOf)]);
   expect(status, stdout).toBe(0);
   expect(stdout).toMatch(/^All \d+ definitions are the same formula as their TLA\+\.\n/);
   expect(rowsOf(stdout)).toEqual([head, ...rows]);

@@ -7,7 +7,7 @@ import { expectChecked } from './check-table.js';
 
 const slow = { timeout: 120_000 };
 
-describe('synod check', () => {
+describe('synod conform', () => {
   // commands.full.test.ts checks the smaller models.
   it('finds that the largest committed models conform, and reports what was compared', {
     timeout: 600_000,
@@ -16,7 +16,7 @@ describe('synod check', () => {
   });
 
   it('prints the result as JSON', slow, async () => {
-    const { status, stdout } = await synod(['check', 'MCPaxosOne', '--json']);
+    const { status, stdout } = await synod(['conform', 'MCPaxosOne', '--json']);
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
       exitCode: 0,
@@ -35,7 +35,7 @@ describe('a cached result', () => {
     await withFolder(async (cache) => {
       const env = { SYNOD_CACHE: cache };
       const rows = async (args: readonly string[], stderr: string): Promise<string> => {
-        const run = await synod(['check', 'MCReplicatedLogBehind', ...args], { env });
+        const run = await synod(['conform', 'MCReplicatedLogBehind', ...args], { env });
         expect([run.status, run.stderr]).toEqual([0, stderr]);
         return run.stdout.replaceAll(/ +(?:time|\d+\.\d s) /g, ' T ');
       };
@@ -72,7 +72,7 @@ describe('a guard that is too strong', () => {
   };
 
   it('is reported with both lines, the shortest path, the state and the three results', slow, async () => {
-    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
+    const { status, stdout } = await synodWith(change, ['conform', 'MCPaxosTiny']);
     expect(status).toBe(1);
     expect(stdout).toBe(
       `Paxos!Phase2b is not the same formula as its TLA+:
@@ -112,11 +112,17 @@ Paxos!Phase2b is not the same formula as its TLA+:
 
   it('is a failure in the JUnit report and in the JSON', slow, async () => {
     const report = join(mkdtempSync(join(tmpdir(), 'synod-test-')), 'report.xml');
-    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosOne', '--json', '--junit', report]);
+    const { status, stdout } = await synodWith(change, [
+      'conform',
+      'MCPaxosOne',
+      '--json',
+      '--junit',
+      report,
+    ]);
     expect(status).toBe(1);
     const xml = readFileSync(report, 'utf8');
     rmSync(dirname(report), { recursive: true });
-    expect(xml).toMatch(/<testsuite name="synod check" tests="2" failures="2" errors="0"/);
+    expect(xml).toMatch(/<testsuite name="synod conform" tests="2" failures="2" errors="0"/);
     expect(xml).toMatch(/m\.bal &gt;= maxBal\[a\]/);
     expect(JSON.parse(stdout)).toMatchObject({
       exitCode: 1,
@@ -177,7 +183,7 @@ describe('other bugs', () => {
       ],
     },
   ])('are reported: $title', slow, async ({ change, model, patterns }) => {
-    const { status, stdout, stderr } = await synodWith(change, ['check', model]);
+    const { status, stdout, stderr } = await synodWith(change, ['conform', model]);
     expect(status, stderr).toBe(1);
     for (const text of patterns) expect(stdout).toMatch(text);
   });
@@ -215,7 +221,7 @@ describe('when TLC and the TypeScript code agree, but the compiled specification
       ],
     },
   ])('attributes the divergence to $title', slow, async ({ change, patterns }) => {
-    const { status, stdout, stderr } = await synodWith(change, ['check', 'MCPaxosOne']);
+    const { status, stdout, stderr } = await synodWith(change, ['conform', 'MCPaxosOne']);
     expect(status, stderr).toBe(1);
     for (const text of patterns) expect(stdout).toMatch(text);
   });

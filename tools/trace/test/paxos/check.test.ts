@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { synod } from '../synod.js';
 import { expectChecked } from './check-table.js';
 
-it("synod check: the small models have the same states and transitions as TLC's exports", async () => {
+it("synod conform: the small models have the same states and transitions as TLC's exports", async () => {
   await expectChecked('small');
 });
 
-it('synod check --json has the instance names and the counts that the table omits', async () => {
-  const { stdout } = await synod(['check', 'MCPaxosOne', '--json']);
+it('synod conform --json has the instance names and the counts that the table omits', async () => {
+  const { stdout } = await synod(['conform', 'MCPaxosOne', '--json']);
   expect(JSON.parse(stdout).models[0]).toMatchObject({
     operators: { count: 24, values: 775 },
     refinements: [

@@ -33,7 +33,7 @@ async function runEdited(
 }
 
 it.each([
-  ['MCPaxosOne', ['check']],
+  ['MCPaxosOne', ['conform']],
   ['MCPaxosOne', ['simulate', '--seeds', '1', '--model']],
   ['MCConsensusLive', ['live']],
 ])('a false ASSUME in %s is an error for %j', async (model, args) => {
@@ -50,18 +50,18 @@ it.each([
 });
 
 it('check rejects an invariant that the transcription lacks', async () => {
-  const run = await runEdited('MCPaxosOne', 'Planted == msgs = msgs', 'INVARIANT Planted', ['check']);
+  const run = await runEdited('MCPaxosOne', 'Planted == msgs = msgs', 'INVARIANT Planted', ['conform']);
   expectOneLine(run, /invariant Planted is not defined in the TypeScript transcription/);
 });
 
 it('check fails on a violated safety property', async () => {
-  const run = await runEdited('MCPaxosOne', 'Planted == [](msgs = {})', 'PROPERTY Planted', ['check']);
+  const run = await runEdited('MCPaxosOne', 'Planted == [](msgs = {})', 'PROPERTY Planted', ['conform']);
   expect([run.status, run.stdout]).toEqual([1, expect.stringMatching(/^MCPaxosOne: .*Planted/m)]);
 });
 
 it('check is inconclusive if neither it nor TLC checked a property', async () => {
   const planted = ['MCPaxosOne', 'Planted == <>(msgs = {1})', 'PROPERTY Planted'] as const;
-  const { status, stdout } = await runEdited(...planted, ['check']);
+  const { status, stdout } = await runEdited(...planted, ['conform']);
   expect([status, stdout]).toEqual([
     2,
     expect.stringMatching(
@@ -69,7 +69,7 @@ it('check is inconclusive if neither it nor TLC checked a property', async () =>
     ),
   ]);
   const unchecked = [{ kind: 'property', name: 'Planted', status: 'undecided' }];
-  expect(JSON.parse((await runEdited(...planted, ['check', '--json'])).stdout)).toMatchObject({
+  expect(JSON.parse((await runEdited(...planted, ['conform', '--json'])).stdout)).toMatchObject({
     exitCode: 2,
     unchecked,
     models: [{ verdict: 'could not tell', unchecked }],

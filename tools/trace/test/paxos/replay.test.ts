@@ -44,14 +44,14 @@ describe.each([
     {
       title: 'says that the run was not reproduced if a move is skipped',
       moves: [enabled, disabled],
-      status: 0,
-      line: /^conforms, but the saved run was not reproduced: skipped 1 of 2 moves/,
+      status: 2,
+      line: /^inconclusive: the saved run was not reproduced: skipped 1 of 2 moves/,
       json: {
-        verdict: 'conforms',
+        verdict: 'could not tell',
         moves: 1,
         of: 2,
         reproduced: false,
-        unchecked: [{ waiver: 'skipped-moves' }],
+        unchecked: [{ status: 'undecided' }],
       },
     },
     { title: 'is inconclusive if no move is enabled', moves: [disabled], ...inconclusive },

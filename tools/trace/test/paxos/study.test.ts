@@ -18,7 +18,7 @@ it('lists and explores a TLA+-only model in a subdirectory', async () => {
 });
 
 it('checks only the compiled specification, and says so', async () => {
-  const [exitCode, , row, ...rest] = await runInProject(project, 'check');
+  const [exitCode, , row, ...rest] = await runInProject(project, 'conform');
   expect(exitCode).toBe(0);
   expect(row).toMatch(/^MCLight +4 +8 .* conforms$/);
   // There is no summary about the code, because there is no code.
@@ -33,13 +33,13 @@ it('finds where the specification differs from the export', async () => {
   const before = readFileSync(module, 'utf8');
   const after = before.replace('Press(r) ==', 'Press(r) == on[r] = 0 /\\');
   writeFileSync(module, after);
-  expect(await runInProject(project, 'check')).toEqual(
+  expect(await runInProject(project, 'conform')).toEqual(
     expect.arrayContaining([2, line(/Light\.tla: has changed since MCLight was exported/)]),
   );
   // Make the export appear to match the edited module.
   const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
   writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(sha256(before), sha256(after)));
-  const [exitCode, ...output] = await runInProject(project, 'check');
+  const [exitCode, ...output] = await runInProject(project, 'conform');
   expect(exitCode).toBe(1);
   expect(output).toContainEqual(
     line(

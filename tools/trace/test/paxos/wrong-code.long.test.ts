@@ -93,7 +93,7 @@ describe('a classic bug', () => {
     ['an invariant that throws', 'MCPaxosOne', edit('paxos/Inv', "!(m.type === '1b')", "!(m.type === '2a')")],
     ['a step to an ill-formed state', 'MCPaxosOne', edit('paxos/Phase2b', 'acc: a, ', '')],
   ])('%s: %s diverges, and the report opens and closes with the line', slow, async (_, model, change) => {
-    const { status, stdout, stderr } = await synodWith(change, ['check', model]);
+    const { status, stdout, stderr } = await synodWith(change, ['conform', model]);
     expect(status, stdout + stderr).toBe(1);
     const paragraphs = stdout.trimEnd().split('\n\n');
     expect(paragraphs[0]).toMatch(
@@ -120,7 +120,7 @@ describe('a difference that no model confirms', () => {
   const change = edit('paxos/Phase2a', 'm.mbal >= 0', 'm.mbal >= 0 && m.mbal !== 1000');
 
   it('is listed with both lines beside a pass, even if all waivers are denied', slow, async () => {
-    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosOne', '--deny', 'all']);
+    const { status, stdout } = await synodWith(change, ['conform', 'MCPaxosOne', '--deny', 'all']);
     expect(status).toBe(0);
     expect(stdout).toContain(
       `not checked: the formula at ${change.place}: not shown to equal specs/Paxos.tla:`,
@@ -150,7 +150,7 @@ it('code that only throws diverges, at the call and the state', slow, async () =
     "!(m.type === 'snapshot')",
     "!(m.log.length === s && m.type === 'snapshot')",
   );
-  const { status, stdout } = await synodWith(change, ['check', 'MCReplicatedLogAlone']);
+  const { status, stdout } = await synodWith(change, ['conform', 'MCReplicatedLogAlone']);
   expect(status).toBe(1);
   expect(stdout).toMatch(
     /: Install\(a1, 1\) has a different value .*\n {2}after 1 step:\n[^]*TypeScript: throws: /,
@@ -159,7 +159,12 @@ it('code that only throws diverges, at the call and the state', slow, async () =
 
 it('a harmless edit passes with the waiver denied', slow, async () => {
   const change = edit('paxos/Phase2b', '!(m.bal >= at(s.maxBal, a))', 'm.bal < at(s.maxBal, a)');
-  const { status, stdout } = await synodWith(change, ['check', 'MCPaxosOne', '--deny', 'different-formula']);
+  const { status, stdout } = await synodWith(change, [
+    'conform',
+    'MCPaxosOne',
+    '--deny',
+    'different-formula',
+  ]);
   expect(status, stdout).toBe(0);
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { queue, valueSet } from './collections.js';
 
@@ -22,9 +22,9 @@ function rounds(count: number): HistoryEvent[] {
 }
 
 it('infers the enqueue order of a long queue from the dequeues', () => {
-  expect(checkLinearizability(rounds(50), queue(), { configurations: 5000 }).type).toBe('linearizable');
+  expect(searchHistory(rounds(50), queue(), { configurations: 5000 }).type).toBe('linearizable');
   const wrong = [...rounds(2), ...rounds(1).slice(-2)];
-  expect(checkLinearizability(wrong, queue()).type).toBe('not-linearizable');
+  expect(searchHistory(wrong, queue()).type).toBe('not-linearizable');
 });
 
 it('rejects a read of a set that returns a number', () => {
@@ -32,7 +32,7 @@ it('rejects a read of a set that returns a number', () => {
     { process: 1, type: 'invoke', f: 'read' },
     { process: 1, type: 'ok', f: 'read', value: 0 },
   ];
-  expect(() => checkLinearizability(history, valueSet())).toThrow(
+  expect(() => searchHistory(history, valueSet())).toThrow(
     '"read" on a set must return a list of values, got 0',
   );
 });

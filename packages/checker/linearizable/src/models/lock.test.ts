@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import { readHistory } from '../read/formats.js';
 import { lock } from './lock.js';
 
-const verdictOf = (text: string): string => checkLinearizability(readHistory(text).events, lock()).type;
+const verdictOf = (text: string): string => searchHistory(readHistory(text).events, lock()).type;
 
 const held = '1 :invoke :acquire nil\n1 :ok :acquire 5\n';
 

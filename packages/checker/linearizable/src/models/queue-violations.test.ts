@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isLinearizableByBruteForce, seededRandom } from '../../test/brute-force.js';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import { type HistoryEvent, operationsOf } from '../history.js';
 import { canonical } from '../values.js';
 import { queue } from './collections.js';
@@ -104,7 +104,7 @@ it.each<[description: string, change: (values: unknown[]) => void, wrong: unknow
       { process: 0, type: 'ok', f: 'dequeue', value },
     );
   }
-  const verdict = checkLinearizability(events, queue(), { configurations: 20_000 });
+  const verdict = searchHistory(events, queue(), { configurations: 20_000 });
   expect(verdict).toMatchObject({ type: 'not-linearizable', operation: { f: 'dequeue', answer: wrong } });
   const shown = verdict.type === 'not-linearizable' ? verdict.part : [];
   expect(shown.map(({ f, answer: result }) => `${f} ${String(result)}`)).toEqual(part);
@@ -115,6 +115,6 @@ it('uses the general search for a model derived from the queue model', () => {
     { process: 0, type: 'invoke', f: 'dequeue' },
     { process: 0, type: 'ok', f: 'dequeue', value: 7 },
   ];
-  expect(checkLinearizability(history, queue()).type).toBe('not-linearizable');
-  expect(checkLinearizability(history, { ...queue(), init: [7] }).type).toBe('linearizable');
+  expect(searchHistory(history, queue()).type).toBe('not-linearizable');
+  expect(searchHistory(history, { ...queue(), init: [7] }).type).toBe('linearizable');
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { register } from './register.js';
 
@@ -28,9 +28,7 @@ it.each([
   ['lists', null],
 ])('infers the order of many appends from a later read (%s)', (_, initial) => {
   const history = appends(20, initial === '');
-  expect(checkLinearizability(history, register(initial), { configurations: 5000 }).type).toBe(
-    'linearizable',
-  );
+  expect(searchHistory(history, register(initial), { configurations: 5000 }).type).toBe('linearizable');
 });
 
 it('orders appends that were never read before the write that overwrote them', () => {
@@ -42,5 +40,5 @@ it('orders appends that were never read before the write that overwrote them', (
     { process: 8, type: 'invoke', f: 'read' },
     { process: 8, type: 'ok', f: 'read', value: 'new 4.19 2.19 ' },
   ];
-  expect(checkLinearizability(written, register(''), { configurations: 5000 }).type).toBe('linearizable');
+  expect(searchHistory(written, register(''), { configurations: 5000 }).type).toBe('linearizable');
 });

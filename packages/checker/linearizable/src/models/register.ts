@@ -21,6 +21,7 @@ export function register(initial: unknown = null): Model {
   return trusted({
     name: 'register',
     init: initial,
+    hasInitialValue: initial !== null,
     reads: isRead,
     order: rankByReads,
     step(state, f, args, result) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import type { Model } from '../model.js';
 import { queue, unorderedQueue, valueSet } from './collections.js';
@@ -16,7 +16,7 @@ function isLinearizable(model: unknown, ...calls: readonly Call[]): boolean {
     { process, type: 'invoke', f, value },
     { process, type: result === undefined ? 'info' : 'ok', f, value: result },
   ]);
-  const { type } = checkLinearizability(events, model as Model<never>);
+  const { type } = searchHistory(events, model as Model<never>);
   expect(type).not.toBe('unknown');
   return type === 'linearizable';
 }

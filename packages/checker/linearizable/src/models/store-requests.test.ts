@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { Model } from '../model.js';
 import { readHistory } from '../read/formats.js';
 import { store } from './store.js';
@@ -12,5 +12,5 @@ it.each([
 1 :ok :txn [[:append x 1] [:append x 2] [:append x 3] [:append y 1]]
 1 :invoke :txn [[:r x nil] [:r y nil]]
 1 :ok :txn [[:r x ${list}] [:r y [1]]]`;
-  expect(checkLinearizability(readHistory(history).events, store() as Model<never>).type).toBe(type);
+  expect(searchHistory(readHistory(history).events, store() as Model<never>).type).toBe(type);
 });

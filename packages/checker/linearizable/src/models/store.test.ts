@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import type { Model } from '../model.js';
 import { store } from './store.js';
@@ -19,7 +19,7 @@ it('a write of unknown outcome may be linearized before a read of another key', 
     { process: 4, type: 'ok', f: 'get', value: { revision: 4, value: 1 } },
     { process: 5, type: 'ok', f: 'get', value: { revision: 4, value: null } },
   ];
-  expect(checkLinearizability(events, store() as Model<never>).type).toBe('linearizable');
+  expect(searchHistory(events, store() as Model<never>).type).toBe('linearizable');
 });
 
 it.each([
@@ -31,5 +31,5 @@ it.each([
     { process: 2, type: 'invoke', f: 'get', value: 'a' },
     { process: 2, type: 'ok', f: 'get', value: { revision: 2, kvs: [{ key: 'a', value: 1, modRevision }] } },
   ];
-  expect(checkLinearizability(events, store() as Model<never>).type).toBe(type);
+  expect(searchHistory(events, store() as Model<never>).type).toBe(type);
 });

@@ -33,6 +33,7 @@ export function store(initial: unknown = null): Model<Entries> {
   const model: RevisionedModel<Entries> = {
     name: 'store',
     init: new Map(),
+    hasInitialValue: initial !== null,
     key: (entries) =>
       [...entries]
         .map(([key, { text }]) => `${JSON.stringify(key)}:${text}`)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isLinearizableByBruteForce } from '../../test/brute-force.js';
 import { simulateHistory, withIncreasingRevisions } from '../../test/simulate.js';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import { type HistoryEvent, operationsOf } from '../history.js';
 import { register } from '../models/register.js';
 import { store } from '../models/store.js';
@@ -28,7 +28,7 @@ it('agrees with a brute-force check on transactions with revisions', () => {
     );
     const expected = isLinearizableByBruteForce(operations, withIncreasingRevisions(store()));
     counts[`${expected}`]++;
-    if ((checkLinearizability(history, store()).type === 'linearizable') !== expected) {
+    if ((searchHistory(history, store()).type === 'linearizable') !== expected) {
       mismatches.push(`seed ${seed}: ${canonical(history)}`);
     }
   }
@@ -38,13 +38,13 @@ it('agrees with a brute-force check on transactions with revisions', () => {
 
 it('checks 10,000 operations on 100 keys with five unknown outcomes per key in little memory', () => {
   const history = simulateHistory({ seed: 1, operations: 10_000, keys: 100, clients: 100, lostOneIn: 14 });
-  const verdict = checkLinearizability(history, register(), { configurations: 2000 });
+  const verdict = searchHistory(history, register(), { configurations: 2000 });
   expect(verdict).toMatchObject({ type: 'linearizable', operations: 10_000, unknown: 471, objects: 100 });
 });
 
 it('linearizes multi-key transactions of unknown outcome', () => {
   const shape = { operations: 500, keys: 20, clients: 8, lostOneIn: 14, revisions: true };
-  const verdict = checkLinearizability(simulateHistory({ seed: 1, ...shape }), store(), {
+  const verdict = searchHistory(simulateHistory({ seed: 1, ...shape }), store(), {
     configurations: 20_000,
   });
   expect(verdict).toMatchObject({ type: 'linearizable', objects: 1 });
@@ -71,7 +71,7 @@ it.each<[verdict: string, revision: number, order: 'before' | 'after']>([
     const known = done(3, 'put', ['c', 1], { revision });
     const reads = ['a', 'b'].flatMap((key) => done(3, 'get', key, { revision, value: 1 }));
     const history = order === 'before' ? [...puts, ...known, ...reads] : [...known, ...puts, ...reads];
-    expect(checkLinearizability(history, store()).type).toBe(type);
+    expect(searchHistory(history, store()).type).toBe(type);
   },
 );
 
@@ -88,7 +88,7 @@ it.each([
       { process: 2, type: 'invoke', f: 'get', value: 'a' },
       { process: 2, type: 'ok', f: 'get', value: { revision: 2, kvs: [{ value: 1, modRevision }] } },
     ];
-    expect(checkLinearizability(history, store()).type).toBe(type);
+    expect(searchHistory(history, store()).type).toBe(type);
   },
 );
 
@@ -98,9 +98,9 @@ it('reports two operations whose revisions are in the wrong order', () => {
     { process, type: 'ok', f: 'put', value: { revision } },
   ];
   const history = [...put(1, 'a', 5), ...put(2, 'b', 6), ...put(3, 'c', 5)] as Parameters<
-    typeof checkLinearizability
+    typeof searchHistory
   >[0];
-  const verdict = checkLinearizability(history, store());
+  const verdict = searchHistory(history, store());
   expect(verdict).toMatchObject({
     cause: 'revisions',
     operation: { process: 3 },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { store } from '../models/store.js';
 import { explain } from '../report.js';
@@ -26,7 +26,7 @@ function verdictOf(...results: readonly (readonly [args: unknown, result: object
       { process: 1, type: 'ok', f, value: result },
     ];
   });
-  const verdict = checkLinearizability([...unknownPuts, ...calls], store());
+  const verdict = searchHistory([...unknownPuts, ...calls], store());
   return verdict.type === 'not-linearizable' ? (explain(verdict)[0] ?? '') : verdict.type;
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { register } from '../models/register.js';
 
@@ -22,7 +22,5 @@ function rounds(count: number, writers: number): HistoryEvent[] {
 it('linearizes a pending write early only if its value is read', () => {
   // If other writes took effect early too, later reads could not see them, and the search would need 100 times as many
   // configurations.
-  expect(checkLinearizability(rounds(20, 24), register(), { configurations: 5000 }).type).toBe(
-    'linearizable',
-  );
+  expect(searchHistory(rounds(20, 24), register(), { configurations: 5000 }).type).toBe('linearizable');
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLinearizability } from '../check.js';
+import { searchHistory } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import type { Model } from '../model.js';
 
@@ -33,7 +33,7 @@ function purse<T>(create: (n: number) => T, read: (total: T) => unknown): (round
         { process: 1, type: 'invoke', f: 'total', value: null },
         { process: 1, type: 'ok', f: 'total', value },
       ];
-      return checkLinearizability(history, model, { configurations: 10_000 }).type;
+      return searchHistory(history, model, { configurations: 10_000 }).type;
     });
 }
 

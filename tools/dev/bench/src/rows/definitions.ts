@@ -152,7 +152,7 @@ function checkBenchmarks({ root }: BenchContext): readonly Benchmark[] {
     group: 'check',
     work: 'three state graphs of each model',
     task: `synod check of all committed models, ${task}`,
-    subject: { name: 'synod', command: synodCommand(root, ['check', ...options], ['conforms']) },
+    subject: { name: 'synod', command: synodCommand(root, ['conform', ...options], ['conforms']) },
     goal: { type: 'duration', maxSeconds: 3 },
   });
   return [checkBenchmark('check', 'cold cache', '--fresh'), checkBenchmark('check-warm', 'warm cache')];

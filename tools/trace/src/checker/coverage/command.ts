@@ -4,7 +4,7 @@ import {
   type CommandDefinition,
   defineCheckingCommand,
 } from '../../terminal/define-command.js';
-import type { ValidateOptions } from '../validate/command.js';
+import type { ValidateOptions } from '../validate/options.js';
 
 /** Options of `synod coverage`. Options shared with `synod validate` have the same meaning. */
 export interface CoverageOptions
@@ -28,7 +28,6 @@ export interface CoverageOptions
       | 'json'
       | 'junit'
       | 'html'
-      | 'overridden'
       | 'color'
     > {
   /** Coverage reports from earlier runs. */

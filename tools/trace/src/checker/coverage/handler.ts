@@ -41,7 +41,6 @@ import {
 } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
-import { withOverridden } from '../../terminal/overridden.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
@@ -96,14 +95,13 @@ export async function coverageCommand(
     throw new InputError('no-traces', message);
   }
   const { minActions: actions, minSteps: steps, minStates: states } = options;
-  const { conclusion: measured, missed } = concludeCoverage(model.space, report, {
+  const { conclusion, missed } = concludeCoverage(model.space, report, {
     actions,
     steps,
     states,
     allow: options.allow,
     deny: options.deny,
   });
-  const conclusion = withOverridden(measured, options);
   for (const message of missed) console.error(`synod: ${message}`);
   await writeReport({ ...report, unchecked: conclusion.unchecked }, conclusion, missed, options);
   return conclusion;

@@ -9,7 +9,6 @@ import type { TraceReport } from '@synod/validate';
 import { concludeTraces } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
-import { withOverridden } from '../../terminal/overridden.js';
 import { plainTable } from '../../terminal/table.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { publishResult, verdictCase } from '../reports/publish.js';
@@ -43,8 +42,7 @@ export async function situationCoverage(
     deny: options.deny,
     exclude: [out, options.junit].filter((file) => file !== undefined),
   };
-  const { executions, conclusion: validated } = await concludeTraces(paths, settings, { openProject });
-  const conclusion = withOverridden(validated, options);
+  const { executions, conclusion } = await concludeTraces(paths, settings, { openProject });
   const excluded = executions.filter((report) => report.situations === undefined);
   const reasons = escapeInvisible(excluded).map(({ files, reason, divergence }) => {
     const cause =

@@ -7,7 +7,6 @@ import {
   defineCheckingCommand,
   parsePositiveInteger,
 } from '../../terminal/define-command.js';
-import type { OverriddenOption } from '../../terminal/overridden.js';
 import { coverKinds } from '../generate/options.js';
 import type { SpecificationOptions } from '../open/specification.js';
 
@@ -54,7 +53,7 @@ synod drive --model MCPaxosTiny --roles --restart`,
 );
 
 /** Options of `synod drive`. */
-export interface DriveCommandOptions extends RemarkOptions, OverriddenOption, SpecificationOptions {
+export interface DriveCommandOptions extends RemarkOptions, SpecificationOptions {
   /** Test Synod's own Paxos implementation instead of an external program. */
   readonly roles?: boolean;
   /** With `roles`: crash and restart the nodes before each step. */

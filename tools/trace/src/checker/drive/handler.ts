@@ -21,7 +21,6 @@ import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
-import { withOverridden } from '../../terminal/overridden.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { coverNoun } from '../generate/options.js';
@@ -55,7 +54,7 @@ export async function driveCommand(
     const implementation = await openImplementation(openProject, command, options);
     const result = await run(model, implementation, selection, options, progress);
     const { report, covered } = result;
-    const conclusion = withOverridden(result.conclusion, options);
+    const { conclusion } = result;
     progress.done();
     for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
     const { unbounded }: ExtendedSpace = model.space;

@@ -10,7 +10,6 @@ import { escapeInvisible, shorten } from '@synod/conformance/text/internal';
 import type { Project } from '@synod/models/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
-import { withOverridden } from '../../terminal/overridden.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { openFromOptions } from '../open/specification.js';
 import { publishResult, verdictCase } from '../reports/publish.js';
@@ -34,7 +33,7 @@ export async function replayCommand(
   const replayed = await replayCounterexample(model, implementation.adapter, trace, options).finally(() =>
     implementation.close(),
   );
-  const conclusion = withOverridden(replayed.conclusion, options);
+  const { conclusion } = replayed;
   const outcome = conclusion.verdict === 'inconclusive' ? 'inconclusive' : replayed.report.outcome;
   const report = { ...replayed.report, outcome, unchecked: conclusion.unchecked };
   for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);

@@ -2,10 +2,10 @@ import { type RemarkOptions } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
 import type { OptionName } from '@synod/explorer/internal';
 import { InputError } from '@synod/tla';
-import type { OverriddenOption } from '../../terminal/overridden.js';
+import type { LeftOutOption } from '../../terminal/left-out.js';
 
 /** The parsed flags of `synod explore`. */
-export interface ExploreFlags extends RemarkOptions, OverriddenOption {
+export interface ExploreFlags extends RemarkOptions, LeftOutOption {
   readonly config?: string;
   readonly constant?: readonly string[];
   readonly library?: readonly string[];

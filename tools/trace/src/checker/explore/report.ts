@@ -4,7 +4,7 @@ import type { CheckRun } from '@synod/explorer/internal';
 import { possibilityOf } from '@synod/explorer/internal';
 import type { ModelEntry } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
-import { withOverridden } from '../../terminal/overridden.js';
+import { withLeftOut } from '../../terminal/left-out.js';
 import type { ExploreFlags } from './flags.js';
 import { TlcFailure } from './tlc/failure.js';
 
@@ -36,7 +36,7 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
       );
   }
   const report = { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
-  return { ...report, conclusion: withOverridden(withCountCheck(report), flags) };
+  return { ...report, conclusion: withLeftOut(withCountCheck(report), flags) };
 }
 
 /** Counts that differ from TLC's mean that the wrong states were checked. */

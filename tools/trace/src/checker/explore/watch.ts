@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { supervise } from '../../supervise.js';
 import { clearStatusLine } from '../../terminal/progress.js';
 import { namedFds } from '../../terminal/supervisor.js';
+import { projectOpener, type Task } from '../check/task.js';
 import { type ExploreFlags, toOptions } from './flags.js';
 import { resolveModel } from './resolve-model.js';
 import { selectEngine } from './tlc/select.js';
@@ -13,17 +13,14 @@ import { trackModelFiles } from './watched-files.js';
 /** Unlike file system events, polling also works for missing files, saves by renaming, and mounted volumes. */
 const pollMs = 150;
 
-/** Runs `synod explore --watch` until a signal arrives. That is an interruption, whatever the last check found. */
-export async function watchCommand(
-  openProject: () => Promise<Project>,
-  model: string,
-  flags: ExploreFlags,
-): Promise<Conclusion> {
+/** Runs `--watch` until a signal arrives. That is an interruption, whatever the last check found. */
+export async function watchCommand(task: Task): Promise<Conclusion> {
+  const flags = task.forModels;
   await requireWatchable(flags);
-  const { file } = await resolveModel(openProject, model, flags);
+  const { file } = await resolveModel(projectOpener(task.project), task.operands[0] ?? '', flags);
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
-  while (!stop.signal.aborted) await checkUntilSaved(await trackModelFiles(file, flags), stop.signal);
+  while (!stop.signal.aborted) await checkUntilSaved(task, await trackModelFiles(file, flags), stop.signal);
   return new Checklist([{ kind: 'search', name: 'the state space' }]).conclude({ isInterrupted: true });
 }
 
@@ -38,11 +35,14 @@ async function requireWatchable(flags: ExploreFlags): Promise<void> {
   await selectEngine(flags);
 }
 
-async function checkUntilSaved(changedFile: () => string | undefined, stop: AbortSignal): Promise<void> {
+async function checkUntilSaved(
+  task: Task,
+  changedFile: () => string | undefined,
+  stop: AbortSignal,
+): Promise<void> {
   if (stop.aborted) return;
   const abandon = new AbortController();
-  const argv = process.argv.slice(1).filter((argument) => argument !== '--watch');
-  const check = supervise(undefined, argv, abandon.signal).finally(() => {
+  const check = supervise({ task, abandon: abandon.signal }).finally(() => {
     if (!abandon.signal.aborted && !stop.aborted)
       console.error('synod: waiting for changes; press Ctrl-C to stop');
   });

@@ -1,7 +1,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { type RemarkOptions } from '@synod/checklist/internal';
 import {
-  checkLinearizability,
   HistoryError,
   type HistoryEvent,
   type HistoryText,
@@ -10,15 +9,13 @@ import {
   readHistory,
   type Verdict,
 } from '@synod/linearizable';
-import { modelNamed, observeModel } from '@synod/linearizable/internal';
+import { type Examined, examineHistory, modelNamed, searchHistory } from '@synod/linearizable/internal';
 import { InputError } from '@synod/tla';
 import { isStackOverflow } from '@synod/tla/internal';
 import { readInputText } from '@synod/tla/node/internal';
-import type { OverriddenOption } from '../../terminal/overridden.js';
-import { type Accesses, accessesOf } from './accesses.js';
 
 /** The result of checking one history file. */
-export interface HistoryResult {
+export interface HistoryResult extends Omit<Examined, 'verdict'> {
   readonly file: string;
   readonly history: HistoryText;
   readonly model: string;
@@ -30,10 +27,6 @@ export interface HistoryResult {
     | Verdict
     | { readonly type: 'initial' }
     | { readonly type: 'order'; readonly linearizableBy: 'lines' | 'timestamps' };
-  /** Set if the history is linearizable. */
-  readonly accesses?: Accesses | undefined;
-  readonly falsyStates: readonly unknown[];
-  readonly hasMutatedState: boolean;
   /** Whether a custom model leaves the comparison of its states to the checker. */
   readonly lacksKey: boolean;
 }
@@ -51,18 +44,17 @@ export async function checkHistoryFile(
   const text = await readInputText(file);
   try {
     const history = readHistory(text, { independent: options.independent });
-    const observed = customModel && observeModel(customModel, { describe, isEqual: isDeepStrictEqual });
-    const byLines = checkEvents(history.events, observed?.model, options);
-    const byTime = history.eventsByTime && checkEvents(history.eventsByTime, observed?.model, options);
+    const byLines = checkEvents(file, history.events, customModel, options);
+    const byTime = history.eventsByTime && checkEvents(file, history.eventsByTime, customModel, options);
     const verdict = byTime === undefined ? byLines.verdict : combine(byLines.verdict, byTime.verdict);
+    const { accesses, emptiness } = byTime ?? byLines;
     return {
       file,
       history,
       model: byLines.model,
       verdict,
-      accesses: verdict.type === 'linearizable' ? (byTime ?? byLines).accesses : undefined,
-      falsyStates: [...(observed?.falsyStates ?? [])],
-      hasMutatedState: observed?.hasMutatedState() === true,
+      unchecked: [...byLines.unchecked, ...(byTime?.unchecked ?? [])],
+      ...(verdict.type === 'linearizable' && { accesses, emptiness }),
       lacksKey: customModel !== undefined && customModel.key === undefined,
     };
   } catch (error) {
@@ -75,9 +67,10 @@ export async function checkHistoryFile(
   }
 }
 
-function describe(state: unknown): string {
-  return inspect(state, { depth: null, maxArrayLength: null });
-}
+const inspector = {
+  describe: (state: unknown): string => inspect(state, { depth: null, maxArrayLength: null }),
+  isEqual: isDeepStrictEqual,
+};
 
 /** Concatenated logs have the wrong line order, and skewed clocks the wrong timestamps, so a verdict must hold for both. */
 function combine(
@@ -91,31 +84,36 @@ function combine(
 }
 
 function checkEvents(
+  file: string,
   events: readonly HistoryEvent[],
   customModel: Model | undefined,
   options: HistoryOptions,
-): Pick<HistoryResult, 'model' | 'verdict' | 'accesses'> {
+): Omit<HistoryResult, 'file' | 'history' | 'lacksKey'> {
   const { timeout: seconds = 60, maxConfigurations: configurations } = options;
   const deadline = Date.now() + seconds * 1000;
   const name = customModel === undefined ? modelNamed(options.object ?? '') : undefined;
   const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
   const model = customModel ?? modelFor(events, { name, initial });
-  const verdict = checkLinearizability(events, model, { seconds, configurations });
-  if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, events)) {
+  const examined = examineHistory(file, events, model, { seconds, configurations, inspector });
+  if (
+    examined.verdict.type === 'not-linearizable' &&
+    initial === undefined &&
+    customModel === undefined &&
+    mayStartAtZero(model, events)
+  ) {
     // Many tests initialize the value to 0 without recording that write.
     const fromZero = modelFor(events, { name, initial: 0 });
     // Both checks share the timeout. The second gets up to 2 s even if minimizing the counterexample left no time.
     const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
-    const zeroVerdict = checkLinearizability(events, fromZero, {
+    const zeroVerdict = searchHistory(events, fromZero, {
       seconds: remainingSeconds,
       configurations,
     });
     if (zeroVerdict.type === 'linearizable') {
-      return { model: model.name, verdict: { type: 'initial' } };
+      return { model: model.name, verdict: { type: 'initial' }, unchecked: [] };
     }
   }
-  if (verdict.type !== 'linearizable') return { model: model.name, verdict };
-  return { model: model.name, verdict, accesses: accessesOf(events, model, initial !== undefined) };
+  return { model: model.name, ...examined };
 }
 
 function mayStartAtZero({ name }: Model, events: readonly HistoryEvent[]): boolean {
@@ -132,7 +130,7 @@ function parseInitialValue(text: string): unknown {
   }
 }
 
-export interface HistoryOptions extends RemarkOptions, OverriddenOption {
+export interface HistoryOptions extends RemarkOptions {
   /** The object type: the name of a built-in model, or a file that exports one. */
   readonly object?: string;
   readonly initial?: string;

@@ -1,5 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Allowance } from '@synod/checklist/internal';
+import { checkLinearizability, type HistoryEvent, register } from '@synod/linearizable';
 import { temporaryDir } from '@synod/testing';
 import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -8,10 +10,10 @@ import { historyCommand } from './handler.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Returns the exit code followed by the waivers, or the message of an input error. */
+/** Returns the exit code followed by the doubts and warnings, or the message of an input error. */
 async function check(
   events: readonly object[],
-  { model = '', ...options }: { model?: string; deny?: readonly ['vacuous'] } = {},
+  { model = '', ...options }: { model?: string; allow?: readonly Allowance[] } = {},
 ) {
   vi.spyOn(console, 'log').mockImplementation(() => {});
   const dir = temporaryDir();
@@ -125,21 +127,21 @@ it.each([
   [[...put, ...op('txn', get, { succeeded: true, results: [9] })], /^2 .*"results"/],
   [[...put, ...op('txn', get, { succeeded: true, responses: [9] })], /^1$/],
   [[...put, ...op('txn', get, { succeeded: true, responses: [1] })], /^0$/],
-  [[...put, ...op('get', 'a', 1), ...op('txn', get, { responses: [] })], /^0 uncompared-results$/],
-  [[...op('put', ['a', 1], { revision: '9' }), ...op('get', 'a', 1)], /^0 uncompared-results$/],
-  [[...op('add', 3, true), ...op('add', 3, true)], /^0 no-responses uncompared-results$/],
+  [[...put, ...op('get', 'a', 1), ...op('txn', get, { responses: [] })], /^2 uncompared-results$/],
+  [[...op('put', ['a', 1], { revision: '9' }), ...op('get', 'a', 1)], /^2 uncompared-results$/],
+  [[...op('add', 3, true), ...op('add', 3, true)], /^2 uncompared-results no-responses$/],
   [[...op('add', 3, 3), ...op('read', null, [3])], /^0$/],
-  [[...writes(7), ...op('cas', [7, 8], 'false')], /^0 uncompared-results$/],
+  [[...writes(7), ...op('cas', [7, 8], 'false')], /^2 uncompared-results$/],
   [[...writes(7), ...op('cas', [7, 8], true)], /^0$/],
-  [op('write', 3), /^0 no-responses$/],
+  [op('write', 3), /^2 no-responses$/],
   [timed(writes(7), () => null), /^0$/],
   [writes(7).map((event) => ({ ...event, key: event.type })), /^0 unused-fields$/],
   [writes(7).map((event) => ({ ...event, key: ['a'] })), /^0$/],
-  [[...op('put', { key: 'a', val: 1 }), ...op('get', 'a', null)], /^0 uncompared-results$/],
+  [[...op('put', { key: 'a', val: 1 }), ...op('get', 'a', null)], /^2 uncompared-results$/],
   [[...op('put', { key: 'a', value: 1 }), ...op('get', 'a', 1)], /^0$/],
-  [[...put, ...op('txn', { compare: [{ key: 'a', op: '!=', value: 1 }] }, true)], /uncompared-results$/],
+  [[...put, ...op('txn', { compare: [{ key: 'a', op: '!=', value: 1 }] }, true)], /^2 uncompared-results/],
   [[...put, ...op('txn', { compare: [{ key: 'a', result: '=', value: 1 }] }, true)], /^0$/],
-  [[...put, ...op('txn', [['r', 'a', null]], [['r', 'b', 1]])], /uncompared-results$/],
+  [[...put, ...op('txn', [['r', 'a', null]], [['r', 'b', 1]])], /^2 uncompared-results/],
   [[...put, ...op('txn', [['r', 'a', null]], [['r', 'a', 1]])], /^0$/],
 ])('accounts for every field and result of history %#', async (events, expected) => {
   expect(await check(events)).toMatch(expected);
@@ -176,18 +178,35 @@ it.each([
   expect(await check(events.toSpliced(2, 2))).toMatch(/^[12]/);
 });
 
-it('denies a history that compares nothing', async () => {
-  const options = { deny: ['vacuous'] } as const;
-  expect([await check(op('write', 3), options), await check(writes(7), options)]).toEqual(['2', '0']);
-});
+it.each([
+  ['no-responses', op('write', 3)],
+  ['unobserved-writes', [...op('read', undefined, null), ...op('write', 3)]],
+  ['uncompared-results', [...writes(7), ...op('cas', [7, 8], 'false')]],
+] as const)(
+  'has the doubt %s in the command and in the library, unless it is allowed',
+  async (doubt, events) => {
+    const library = (history: readonly object[], allow: readonly Allowance[] = []): string =>
+      checkLinearizability(history as HistoryEvent[], register(), { allow }).type;
+    expect([await check(events), library(events)]).toEqual([`2 ${doubt}`, 'unknown']);
+    expect([await check(events, { allow: [doubt] }), library(events, [doubt])]).toEqual([
+      `0 ${doubt}`,
+      'linearizable',
+    ]);
+    expect([await check(writes(7), { allow: [doubt] }), library(writes(7))]).toEqual([
+      '0 unused-allowance',
+      'linearizable',
+    ]);
+  },
+);
 
 it.each([
   ['(n, f, args, result) => (result === n + 1 ? n + 1 : undefined)', 2, /^0$/],
   ['(n, f, args, result) => (result === n + 1 ? n + 1 : undefined)', 1, /^1$/],
-  ['(n, f, args, result) => (result === n + 1 ? n + 1 : null)', 1, /^0 null-state$/],
-  ['(n, f, args, result) => result === n + 1 && n + 1', 1, /^0 null-state$/],
-  ['(n) => n + 1', 1, /^0 no-responses uncompared-results$/],
-  ['(n, f, args, result) => ({ ok: result === n + 1 })', 1, /^0 no-responses uncompared-results$/],
+  ['(n, f, args, result) => (result === n + 1 ? n + 1 : null)', 1, /^2 null-state$/],
+  ['(n, f, args, result) => result === n + 1 && n + 1', 1, /^2 null-state$/],
+  ['(n, f, args, result) => (result === n + 1 ? n + 1 : null)', 2, /^0$/],
+  ['(n) => n + 1', 1, /^2 uncompared-results no-responses$/],
+  ['(n, f, args, result) => ({ ok: result === n + 1 })', 1, /^2 uncompared-results no-responses$/],
   ['async (n) => n + 1', 1, /^2 .*Promise/],
 ])('checks the counter %s, whose second result is %d', async (step, second, expected) => {
   const events = [...op('increment', null, 1), ...op('increment', null, second)];
@@ -197,8 +216,8 @@ it.each([
 it.each([
   ['[...list, args]', 1, '0'],
   ['[...list, args]', 6, '1'],
-  ['(list.push(args), list)', 1, '0 mutated-state'],
-  ['(list.push(args), list)', 6, '1 mutated-state'],
+  ['(list.push(args), list)', 1, '2'],
+  ['(list.push(args), list)', 6, '2'],
 ])('checks a list that grows by %s, and reports the size %d', async (push, size, expected) => {
   const step = `(list, f, args, result) => f === 'push' ? ${push} : result === list.length ? list : undefined`;
   const events = [...op('push', 3, 'ok'), ...op('size', null, size)];

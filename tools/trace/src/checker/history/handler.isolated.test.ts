@@ -1,17 +1,18 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkLinearizability } from '@synod/linearizable';
+import { examineHistory, searchHistory } from '@synod/linearizable/internal';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { exitCodeOf } from '../../terminal/conclusion.js';
 import type { HistoryOptions } from './check-file.js';
 import { historyCommand } from './handler.js';
 
-vi.mock(import('@synod/linearizable'), async (load) => {
+vi.mock(import('@synod/linearizable/internal'), async (load) => {
   const real = await load();
   return {
     ...real,
-    checkLinearizability: vi.fn<typeof real.checkLinearizability>(real.checkLinearizability),
+    examineHistory: vi.fn<typeof real.examineHistory>(real.examineHistory),
+    searchHistory: vi.fn<typeof real.searchHistory>(real.searchHistory),
   };
 });
 
@@ -89,11 +90,14 @@ exit code 2`,
 it('shares one timeout between the checks for initial values nil and 0 if --initial is omitted', async () => {
   const early = file('early.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
   const timeoutsPassed = async (clockStepMs: number): Promise<readonly (number | undefined)[]> => {
-    vi.mocked(checkLinearizability).mockClear();
+    vi.clearAllMocks();
     let now = 0;
     vi.spyOn(Date, 'now').mockImplementation(() => (now += clockStepMs));
     await run([early], { timeout: 30 });
-    return vi.mocked(checkLinearizability).mock.calls.map(([, , limits]) => limits?.seconds);
+    return [
+      vi.mocked(examineHistory).mock.lastCall?.[3].seconds,
+      vi.mocked(searchHistory).mock.lastCall?.[2]?.seconds,
+    ];
   };
   const [first, second = 0] = await timeoutsPassed(1000);
   expect(first).toBe(30);
@@ -140,8 +144,10 @@ it('accepts a user-defined model', async () => {
 it.each([
   ['failed', '1\t:invoke\t:write\t7\n1\t:fail\t:write\t7\n'],
   ['has an unknown outcome', '1\t:invoke\t:write\t7\n1\t:info\t:write\t7\n'],
-])('lists a history as not checked if every operation %s', async (_, history) => {
+])('doubts a history if every operation %s', async (_, history) => {
   const files = [file('vacuous.log', history)];
-  expect(await run(files)).toMatch(/\nnot checked: history vacuous\.log: .*\nexit code 0$/);
+  expect(await run(files)).toMatch(
+    /\ndoubt no-responses: history vacuous\.log: .*--allow no-responses.*\nexit code 2$/,
+  );
   expect(await run(files, { json: true })).toContain('"waiver": "no-responses"');
 });

@@ -1,22 +1,19 @@
-import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, settle, uncheckedLines } from '@synod/checklist/internal';
 import { noColours } from '@synod/conformance/text';
 import { drawSvg, type Model } from '@synod/linearizable';
 import { formatError, InputError } from '@synod/tla';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
 import type { JunitCase } from '../../terminal/junit-xml.js';
-import { withOverridden } from '../../terminal/overridden.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import { publishResult, verdictCase } from '../reports/publish.js';
 import { checkHistoryFile, type HistoryOptions, type HistoryResult } from './check-file.js';
-import { concludeHistory } from './checklist.js';
 import { loadCustomModel } from './custom-model.js';
 import { formatResult, resultToJson, verdictName } from './report.js';
 import { Suite } from './suite.js';
 
 interface CheckedFile {
   readonly file: string;
-  readonly conclusion: Conclusion;
   /** The fields of its JSON result. */
   readonly fields: object;
   /** Its result as plain text, and the line that this is about. */
@@ -39,12 +36,11 @@ export async function historyCommand(files: readonly string[], options: HistoryO
       files.length === 1
         ? await checkHistoryFile(file, customModel, options)
         : await tryCheckFile(file, customModel, options);
-    const conclusion = concludeHistory(file, result, options);
+    suite.add(file, result);
     if (result instanceof InputError) {
       console.error(`synod: ${formatError(result)}`);
       checked.push({
         file,
-        conclusion,
         fields: { reason: result.message },
         text: formatError(result),
         line: result.place.line,
@@ -53,26 +49,28 @@ export async function historyCommand(files: readonly string[], options: HistoryO
       const line = result.verdict.type === 'not-linearizable' ? result.verdict.operation.line : undefined;
       checked.push({
         file,
-        conclusion,
         fields: resultToJson(result),
         text: formatResult(result, noColours),
         line,
       });
-      suite.add(result);
       if (!json) console.log(formatResult(result, colours(color)));
       if (picture !== undefined) pictured = result;
     }
   }
   const checklist = new Checklist();
   const results: object[] = [];
-  const amended = suite.amend(checked, options);
+  const conclusions = suite.conclude(options);
+  const amended = checked.map((entry) => ({
+    ...entry,
+    conclusion: conclusions.get(entry.file) as Conclusion,
+  }));
   for (const { file, conclusion, fields } of amended) {
     checklist.include(conclusion, file);
     results.push({ file, verdict: verdictName(conclusion), ...fields });
   }
-  const overall = withOverridden(checklist.conclude(), options);
+  const overall = settle(checklist.conclude(), options);
   if (json) console.log(conclusionJson(overall, { verdict: verdictName(overall), histories: results }));
-  else for (const line of waiverLines(overall)) console.log(line);
+  else for (const line of remarkLines(overall)) console.log(line);
   await publishResult('history', overall, options, {
     cases: () => amended.map(junitCase),
     writeOthers: () => writePicture(pictured, picture),
@@ -81,15 +79,20 @@ export async function historyCommand(files: readonly string[], options: HistoryO
 }
 
 /** An undecided history has already been reported with its reason. */
-function waiverLines({ unchecked }: Conclusion): readonly string[] {
+function remarkLines({ unchecked }: Conclusion): readonly string[] {
   return uncheckedLines(
-    unchecked.filter(({ waiver, deniedWaiver }) => (waiver ?? deniedWaiver) !== undefined),
+    unchecked.filter(({ waiver, status }) => waiver !== undefined || status === 'waived'),
   );
 }
 
-function junitCase({ file, conclusion, text, line }: CheckedFile): JunitCase {
+function junitCase({
+  file,
+  conclusion,
+  text,
+  line,
+}: CheckedFile & { readonly conclusion: Conclusion }): JunitCase {
   return verdictCase(file, conclusion, {
-    text: [text, ...waiverLines(conclusion)].join('\n'),
+    text: [text, ...remarkLines(conclusion)].join('\n'),
     place: { file, line },
   });
 }

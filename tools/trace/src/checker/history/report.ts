@@ -12,7 +12,7 @@ import type { HistoryResult } from './check-file.js';
 
 export function resultToJson(result: HistoryResult): object {
   const { history, model, verdict } = result;
-  // The waivers list the unused fields, including those that the reader removed before the check.
+  // The warnings list the unused fields, including those that the reader removed before the check.
   const { type: _, unusedFields: _unused, ...details } = { unusedFields: undefined, ...verdict };
   const reason = inconclusiveReason(result);
   return {
@@ -38,6 +38,7 @@ export function inconclusiveReason({ verdict, model, lacksKey }: HistoryResult):
     return `the lines are not in the order of their timestamps, and the history is linearizable only in the order of the ${verdict.linearizableBy}; sort the lines by "time" if the file combines several logs, or remove "time" if the clocks disagree`;
   }
   if (verdict.type !== 'unknown') return undefined;
+  if (verdict.reason === 'doubt') return verdict.message;
   const subject = verdict.key === undefined ? 'the history' : `key ${JSON.stringify(verdict.key)}`;
   const advice = lacksKey ? ', or give the model a key(state) method if its states are not plain data' : '';
   return verdict.reason === 'time'
@@ -51,7 +52,9 @@ export function formatResult(result: HistoryResult, colours: Colours): string {
   if (verdict.type === 'linearizable') {
     const objects = verdict.objects === 1 ? `a ${model}` : `${thousands(verdict.objects)} objects`;
     const count = `${counted(verdict.operations, 'operation')} on ${objects}`;
-    return `${file}: ${colours.green('linearizable')} (${count}${unknownOutcomesNote(verdict)}${failuresNote(history)}${parsingNotes(history)})`;
+    const isInDoubt = result.unchecked.length > 0 || result.emptiness !== undefined;
+    const outcome = isInDoubt ? colours.yellow('no violation found') : colours.green('linearizable');
+    return `${file}: ${outcome} (${count}${unknownOutcomesNote(verdict)}${failuresNote(history)}${parsingNotes(history)})`;
   }
   if (verdict.type !== 'not-linearizable')
     return `${file}: ${colours.yellow('inconclusive')}: ${inconclusiveReason(result) ?? ''}`;

@@ -8,7 +8,7 @@ import { historyCommand } from './handler.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** The exit code, by default under `--deny all`, followed by the waivers. */
+/** The exit code, by default under `--deny suspicious`, followed by the doubts and warnings. */
 async function check(histories: readonly (readonly object[])[], options: Partial<HistoryOptions> = {}) {
   vi.spyOn(console, 'log').mockImplementation(() => {});
   const dir = temporaryDir();
@@ -17,11 +17,8 @@ async function check(histories: readonly (readonly object[])[], options: Partial
     writeFileSync(file, events.map((event) => JSON.stringify(event)).join('\n'));
     return file;
   });
-  const conclusion = await historyCommand(files, { color: false, deny: ['all'], ...options });
-  return [
-    exitCodeOf(conclusion),
-    ...conclusion.unchecked.map(({ waiver, deniedWaiver }) => waiver ?? deniedWaiver),
-  ].join(' ');
+  const conclusion = await historyCommand(files, { color: false, deny: ['suspicious'], ...options });
+  return [exitCodeOf(conclusion), ...conclusion.unchecked.flatMap(({ waiver }) => waiver ?? [])].join(' ');
 }
 
 const write = (value: number, key?: unknown, type = 'ok') => [
@@ -41,14 +38,15 @@ it.each([
   ['the reads come first', [...read(null), ...write(1)]],
   ['nothing is written', read(null)],
 ])('a history is vacuous if %s', async (_, events) => {
-  expect(await check([events], { deny: [] })).toBe('0 unobserved-writes');
-  expect(await check([events], { deny: ['vacuous'] })).toBe('2 unobserved-writes');
+  expect(await check([events], { deny: [] })).toBe('2 unobserved-writes');
 });
 
 it('one write that could be observed is enough', async () => {
   expect(await check([[...refused, ...good]])).toBe('0');
   expect(console.log).toHaveBeenCalledWith(expect.stringContaining('1 more failed'));
   expect(await check([refused, good])).toBe('0');
+  expect(await check([write(1, 7, 'info'), good])).toBe('0');
+  expect(await check([write(1, 7, 'info'), refused])).toBe('2 no-responses unobserved-writes');
   expect(await check([[...write(1, 7, 'info'), ...read(null, 7)]])).toBe('0');
   expect(await check([read(5)], { initial: '5' })).toBe('0');
 });
@@ -63,7 +61,7 @@ const [outer, inner] = [
 it('lists the files of concurrent clients, and the remedy finds the stale read', async () => {
   const clients = [client(1, outer), client(2, inner)];
   expect(await check(clients)).toBe('2 separate-files');
-  expect(await check(clients, { deny: ['vacuous'] })).toBe('0 separate-files');
+  expect(await check(clients, { deny: [] })).toBe('0 separate-files');
   expect(await check([client(1, outer.map(String)), client(2, inner.map(String))])).toBe('2 separate-files');
   expect(await check([clients.flat().toSorted((a, b) => Number(a.time) - Number(b.time))])).toBe('1');
 });

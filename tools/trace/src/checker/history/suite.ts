@@ -1,51 +1,61 @@
-// The doubts that depend on all the histories of a command.
+// Concludes each history of a command. Some remarks depend on the other histories.
 import {
   Checklist,
   type Conclusion,
   type FileSpan,
   findSeparateFiles,
   type RemarkOptions,
+  type Unchecked,
 } from '@synod/checklist/internal';
+import { unusedFieldRemark } from '@synod/linearizable/internal';
 import type { HistoryResult } from './check-file.js';
+import { inconclusiveReason } from './report.js';
 
 /** Keeps a summary of each history, so that only one is in memory at a time. */
 export class Suite {
   readonly #spans: FileSpan[] = [];
-  readonly #unobserved = new Map<string, string>();
-  #observesWrite = false;
+  readonly #histories = new Map<
+    string,
+    { readonly checklist: Checklist; readonly emptiness?: Unchecked | undefined }
+  >();
+  #hasEvidence = false;
 
-  add({ file, history: { events, timeRange }, accesses }: HistoryResult): void {
-    if (accesses === undefined) return;
-    this.#observesWrite ||= accesses.observesWrite;
-    if (accesses.doubt !== undefined) this.#unobserved.set(file, accesses.doubt);
-    if (timeRange === undefined) return;
-    const processes = new Set(events.map(({ process }) => process));
+  /** An error means that the file could not be read. */
+  add(file: string, result: HistoryResult | Error): void {
+    const check = { kind: 'history', name: file } as const;
+    const checklist = new Checklist([check]);
+    this.#histories.set(file, {
+      checklist,
+      emptiness: result instanceof Error ? undefined : result.emptiness,
+    });
+    if (result instanceof Error) return checklist.leaveUndecided(check, result.message);
+    const { verdict, unchecked, emptiness, accesses, history } = result;
+    if (verdict.type === 'not-linearizable') checklist.fail(check);
+    else if (verdict.type !== 'linearizable')
+      checklist.leaveUndecided(check, inconclusiveReason(result) ?? '');
+    else if (emptiness?.kind !== 'history')
+      checklist.pass(check, { unit: 'compared results', count: verdict.results?.compared ?? 0 });
+    checklist.addUnchecked([
+      ...unchecked,
+      ...(history.unusedFields ?? []).map((field) => unusedFieldRemark(file, field)),
+    ]);
+    this.#hasEvidence ||= verdict.type === 'linearizable' && emptiness === undefined;
+    if (accesses === undefined || history.timeRange === undefined) return;
+    const processes = new Set(history.events.map(({ process }) => process));
     processes.delete('nemesis');
-    this.#spans.push({ file, processes, ...timeRange, subjects: accesses.objects });
+    this.#spans.push({ file, processes, ...history.timeRange, subjects: accesses.objects });
   }
 
-  /** Adds these doubts to the conclusion on each file. */
-  amend<Entry extends { readonly file: string; readonly conclusion: Conclusion }>(
-    entries: readonly Entry[],
-    { deny }: RemarkOptions,
-  ): readonly Entry[] {
+  /** The conclusion on each file. */
+  conclude(options: RemarkOptions): ReadonlyMap<string, Conclusion> {
     const separate = findSeparateFiles(this.#spans, 'merge their lines into one file, sorted by "time"');
-    return entries.map((entry) => {
-      const { file, conclusion } = entry;
-      const checklist = new Checklist();
-      checklist.include(conclusion, file);
-      // Among many random histories, one may observe nothing by chance.
-      const doubt = this.#observesWrite ? undefined : this.#unobserved.get(file);
-      if (doubt !== undefined) {
-        const check = { kind: 'comparison', name: `the writes of ${file}` } as const;
-        checklist.add(check);
-        checklist.remark(check, 'unobserved-writes', doubt);
-      }
-      if (separate?.file === file) {
-        checklist.add(separate.check);
-        checklist.addUnchecked([separate.check]);
-      }
-      return { ...entry, conclusion: checklist.conclude({ deny }) };
+    const conclusions = Array.from(this.#histories, ([file, { checklist, emptiness }]) => {
+      // Among many random histories, one may examine nothing by chance.
+      if (emptiness && this.#hasEvidence) checklist.remark(emptiness, 'not-recorded', emptiness.reason);
+      else if (emptiness) checklist.addUnchecked([emptiness]);
+      if (separate?.file === file) checklist.addUnchecked([separate.check]);
+      return [file, checklist.conclude(options)] as const;
     });
+    return new Map(conclusions);
   }
 }

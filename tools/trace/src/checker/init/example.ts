@@ -133,8 +133,8 @@ const adapter = {
 
 const spec = join(import.meta.dirname, 'Tickets.tla');
 
-// events names the actions that the program knows. With strict, a variable or an entry that observe() omits is a failure.
-const options = { events: ['Hold', 'Expire', 'Pay'], strict: true };
+// events names the actions that the program knows. A variable or an entry that observe() omits is a failure.
+const options = { events: ['Hold', 'Expire', 'Pay'] };
 
 test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter, options));
 `;

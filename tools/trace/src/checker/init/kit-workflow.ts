@@ -21,7 +21,7 @@ export function kitWorkflow(protocol: 'Paxos' | 'Raft'): Template['workflow'] {
       - name: Validate the traces
         run: >-
           ${dir}/node_modules/.bin/synod check "$${traces}"
-          --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html
+          --junit ${dir}/report.xml --html ${dir}/report.html
 
       - name: List the situations that the tests never reach
         run: ${dir}/node_modules/.bin/synod coverage "$${traces}"`,

@@ -19,9 +19,8 @@ export const tickets: Template = {
       {
         purpose: 'Checks that the program conforms to its specification.',
         steps: `      # Each cfg file is a model. TicketsSoldOut.cfg passes only if it has the violation that it expects.
-      # --deny vacuous fails a check that holds only because it had nothing to check.
       - name: Check the specification
-        run: ${dir}/node_modules/.bin/synod check ${dir}/*.cfg --deny vacuous
+        run: ${dir}/node_modules/.bin/synod check ${dir}/*.cfg
 
       - name: Run the program and record a trace
         run: node ${dir}/run.mjs
@@ -30,7 +29,7 @@ export const tickets: Template = {
       - name: Validate the trace against the specification
         run: >-
           ${dir}/node_modules/.bin/synod check ${dir}/trace.ndjson --spec ${dir}/Tickets.tla
-          --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html
+          --junit ${dir}/report.xml --html ${dir}/report.html
 
       - name: Run the model-based test
         run: node --test ${dir}/tickets-test.mjs`,

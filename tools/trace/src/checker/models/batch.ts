@@ -6,7 +6,7 @@ import type { ExploreFlags } from '../explore/flags.js';
 import { limitHeapGrowth } from '../explore/heap-growth.js';
 import { escapeWorkflowCommands } from '../reports/github.js';
 import { isGitHub } from '../reports/request.js';
-import type { ValidateOptions } from '../validate/command.js';
+import type { ValidateOptions } from '../validate/options.js';
 import { checkModel } from './check-model.js';
 import type { Job } from './job.js';
 import { orphanError } from './orphan.js';

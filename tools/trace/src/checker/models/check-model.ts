@@ -21,7 +21,9 @@ export async function checkModel(model: Model, given: ExploreFlags): Promise<Row
   const { expect } = readDirectives(model.cfg);
   const expected = expect?.value.split(' or ').map((name) => expectedCheck(name, expect, model.cfg));
   const options = { ...toOptions(flags), onPrint: console.error };
-  const run = await checkInTerminal(model.module, flags, options, await selectEngine(flags));
+  const run = await checkInTerminal(model.module, flags, options, await selectEngine(flags), {
+    sharesAllowances: true,
+  });
   const report = toReport(run, flags, undefined);
   const { conclusion, result } = report;
   const page = given.html === undefined ? undefined : await import('../page/viewed-models.js');
@@ -84,11 +86,11 @@ function withExpectation(row: Row, report: Report, expected: readonly Check[], {
   else checklist.leaveUndecided(check, row.outcome);
   // The violation ends the search, unless it continues. What it leaves open is no reason to doubt it, but these are.
   const unchecked = found.unchecked.filter(
-    ({ kind, deniedWaiver, waiver = deniedWaiver }) =>
+    ({ kind, status, waiver }) =>
       flags.continue === true ||
       kind === 'translation' ||
       kind === 'assumption' ||
-      (kind === 'cfg' && waiver === 'option'),
+      (kind === 'cfg' && (status === 'waived' || waiver !== undefined)),
   );
   checklist.include({ ...found, verdict: 'passed', passed: [], violated: [], unchecked }, '');
   const conclusion = checklist.conclude({ isInterrupted: found.isInterrupted });

@@ -8,8 +8,8 @@ import { concludeReports, type SkippedFile } from '@synod/validate/internal';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { brokenRuleText } from '../validate/broken-rules.js';
 import { annotations, junitCases, skippedFileAnnotations } from '../validate/ci-reports.js';
-import type { ValidateOptions } from '../validate/command.js';
 import { validatePaths } from '../validate/handler.js';
+import type { ValidateOptions } from '../validate/options.js';
 import type { TracesJob } from './job.js';
 import { type JobResult, type Row, undecidedRow } from './row.js';
 

@@ -1,6 +1,7 @@
 import { relative, resolve } from 'node:path';
-import type { LeftOut } from '../../terminal/overridden.js';
-import { defaultCfg, nameOf } from './find-models.js';
+import { remarkOn } from '@synod/checklist/internal';
+import type { LeftOut } from '../../terminal/left-out.js';
+import { defaultCfg, isModule, nameOf } from './find-models.js';
 import { filesOf, type Job } from './job.js';
 import {
   type CheckRequest,
@@ -23,9 +24,10 @@ export interface Fates {
 
 /** Fates follow from the jobs, so a file that the plan has forgotten is left out, and listed. */
 export function fatesOf(
-  { spec, cfg, specCfg, tracesOnly }: CheckRequest,
-  { modules, cfgs, traces, logs, closures, expectLines }: Files,
+  { spec, cfg, specCfg, tracesOnly, notForRows }: CheckRequest,
+  { modules, cfgs, traces, logs, closures, expectLines, ownCfg }: Files,
   jobs: readonly Job[],
+  isOneModel: boolean,
 ): Fates {
   const closureOf = (roots: readonly (string | undefined)[]): Set<string> =>
     new Set(roots.flatMap((root) => (root ? (closures.get(resolve(root)) ?? resolve(root)) : [])));
@@ -64,16 +66,23 @@ export function fatesOf(
       .map(([root]) => nameOf(root));
   const leftOut: LeftOut[] = files
     .filter(({ fate }) => fate === 'left out')
-    .map(({ file, reason }) => ({
-      name: file,
-      reason: tracesOnly ? `with ${tracesOnly}, no model is checked. Pass it to --models` : reason,
-      usedBy: spec === undefined ? usersOf(resolve(file)) : [],
+    .map((entry) => ({
+      // A module alone asks for no check, and neither does a file that the arguments do not hold.
+      ...remarkOn(
+        { kind: 'cfg', name: entry.file },
+        isGiven(entry) && !isModule(entry.file) ? 'left-out' : 'unread-files',
+        tracesOnly
+          ? `with ${tracesOnly}, no model is checked. Pass it to --models, or use "synod validate" for only the traces`
+          : entry.reason,
+      ),
+      usedBy: spec === undefined ? usersOf(resolve(entry.file)) : [],
     }));
+  const ignored = (place: string, reason: string): number =>
+    leftOut.push(remarkOn({ kind: 'cfg', name: `the expect comment ${place}` }, 'left-out', reason));
   for (const [path, line] of expectLines)
     if (used.has(path) && tracesOnly === undefined)
-      leftOut.push({
-        name: `the expect comment at ${relative('.', path)}:${line}`,
-        reason: 'it counts only in a cfg file',
-      });
+      ignored(`at ${relative('.', path)}:${line}`, 'it counts only in a cfg file');
+  if (isOneModel && ownCfg?.hasExpectation === true && notForRows !== '--until')
+    ignored(`of ${ownCfg.file}`, `it does not count with ${notForRows}`);
   return { files, leftOut };
 }

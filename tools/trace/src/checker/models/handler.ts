@@ -1,13 +1,13 @@
-import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
+import { type Check, Checklist, type Conclusion, settle } from '@synod/checklist/internal';
 import type { ShardReport } from '@synod/validate';
 import type { Shard } from '@synod/validate/internal';
 import { filesOfShard } from '@synod/validate/internal';
 import { type ChildEnd, holdSignals, lastOutput, runChild } from '../../supervise.js';
-import { withOverridden } from '../../terminal/overridden.js';
+import { withLeftOut } from '../../terminal/left-out.js';
 import { batchScript } from '../../terminal/supervisor.js';
 import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { selectEngine } from '../explore/tlc/select.js';
-import type { ValidateOptions } from '../validate/command.js';
+import type { ValidateOptions } from '../validate/options.js';
 import type { Batch } from './batch.js';
 import { filesOf, type Job } from './job.js';
 import type { Plan } from './plan.js';
@@ -46,7 +46,7 @@ export async function checkModelsCommand(
   while (pending.length > 0 && !isInterrupted) {
     const end = await runChild({
       argv: [batchScript, ...process.argv.slice(2)],
-      input: JSON.stringify({ jobs: pending, flags, traceFlags } satisfies Batch),
+      input: JSON.stringify({ jobs: pending, flags: { ...flags, leftOut: [] }, traceFlags } satisfies Batch),
       subject: () => pending.flatMap(filesOf)[0],
       onResult: (value) => finishJob(value as JobResult),
     });
@@ -56,10 +56,7 @@ export async function checkModelsCommand(
       finishJob({ rows: rowsForCrash(job, end, (performance.now() - startedAt) / 1000) });
   }
   for (const job of pending.splice(0)) finishJob({ rows: unfinishedRows(job, 'interrupted', {}) });
-  const conclusion = withOverridden(concludeRows(rows, shard, flags, isInterrupted), {
-    ...flags,
-    leftOut: plan.leftOut,
-  });
+  const conclusion = settle(withLeftOut(concludeRows(rows, shard, isInterrupted), flags), flags);
   await printResult({ rows, plan, shard, conclusion }, flags).finally(release);
   return conclusion;
 }
@@ -105,7 +102,6 @@ function unfinishedRows(job: Job, outcome: string, details: Partial<Row['test']>
 function concludeRows(
   rows: readonly Row[],
   shard: ShardReport | undefined,
-  { deny }: ExploreFlags,
   isInterrupted: boolean,
 ): Conclusion {
   const checklist = new Checklist();
@@ -122,5 +118,5 @@ function concludeRows(
     checklist.add(others);
     checklist.remark(others, 'other-shards');
   }
-  return checklist.conclude({ isInterrupted, deny });
+  return checklist.conclude({ isInterrupted });
 }

@@ -1,10 +1,11 @@
 // Decides what `synod check` does with each file. It reads none: `survey.ts` has done that.
 import { dirname, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
+import { CommanderError } from 'commander';
 import { usageError } from '../../terminal/arguments.js';
 import { distinctPaths } from '../../terminal/patterns.js';
 import { type Fates, fatesOf } from './fates.js';
-import { defaultCfg, type Model, nameOf } from './find-models.js';
+import { defaultCfg, isModule, type Model, nameOf } from './find-models.js';
 import { filesOf, type Job } from './job.js';
 import {
   type CheckRequest,
@@ -17,43 +18,56 @@ import {
 } from './survey.js';
 
 export interface Plan extends Fates {
-  /** Whose handler runs the jobs. `check` reports a row for each, and `validate` finds its traces itself. */
-  readonly command: 'check' | 'explore' | 'validate';
+  /** One model or only traces get a full report. Otherwise each job gives rows of a table. */
+  readonly runs: 'model' | 'traces' | 'rows';
   readonly jobs: readonly Job[];
 }
 
+/** The plan for arguments that the handler resolves itself. */
+export const wholePlan = (runs: 'model' | 'traces'): Plan => ({ runs, jobs: [], files: [], leftOut: [] });
+
 /** @throws CommanderError or InputError if an option does not fit the files, or there is nothing to check */
 export function planCheck(request: CheckRequest, found: Files): Plan {
+  const { operands, notForModels, notForTraces, notForRows, isMultiModelRun, modelsOnly } = request;
   const files = { ...found, cfgs: relevantCfgs(request, found) };
-  const plan = (command: Plan['command'], jobs: readonly Job[]): Plan => ({
-    command,
+  const plan = (runs: Plan['runs'], jobs: readonly Job[]): Plan => ({
+    runs,
     jobs,
-    ...fatesOf(request, files, jobs),
+    ...fatesOf(request, files, jobs, runs === 'model'),
   });
-  if (request.tracesOnly !== undefined) return plan('validate', []);
-  if (files.modules.length + files.cfgs.length === 0 && request.ownTraces === undefined)
-    return { command: 'validate', jobs: [], files: [], leftOut: [] };
-  const { operands, notForModels, notForRows, isMultiModelRun } = request;
+  const hasModels = files.modules.length + files.cfgs.length > 0 || request.ownTraces !== undefined;
+  if (request.tracesOnly !== undefined || !(hasModels || modelsOnly)) {
+    if (notForTraces !== undefined)
+      throw usageError(`${notForTraces} is for models: name some, or remove it`);
+    return hasModels ? plan('traces', []) : wholePlan('traces');
+  }
   if (notForModels !== undefined)
     throw usageError(
       `${notForModels} does not apply to models: remove it, or pass the models to --models, and name the traces`,
     );
+  // The code selects the remedies for a word that belongs to an option.
+  if (files.strays.length > 0 && request.ownTraces === undefined && isModule(operands[0] ?? ''))
+    throw new CommanderError(
+      2,
+      'commander.excessArguments',
+      `${files.strays[0]} is no module, cfg file or directory`,
+    );
   const only = onlyModel(request, files);
-  // `explore` also has the remedies for a stray word after a module.
-  const hasStrayWord =
-    files.modules.length === 1 && files.modules[0]?.file === operands[0] && files.missing.length > 0;
   const ofModels = only
     ? [modelJob(only)]
     : request.cfg === undefined
       ? modelJobs(files)
       : jobsWithCfg(request.cfg, files);
   const jobs = [...withDistinctNames(ofModels), ...traceJobs(request, files, ofModels)];
-  if (isMultiModelRun !== true && (hasStrayWord || (only && files.ownCfg?.hasExpectation !== true)))
-    return plan('explore', jobs);
+  const isRow =
+    isMultiModelRun === true || (files.ownCfg?.hasExpectation === true && notForRows === undefined);
+  if (only && !isRow) return plan('model', jobs);
   if (notForRows !== undefined)
     throw usageError(
-      `${notForRows} needs a single module that expects no violation: use "synod explore FILE.tla ${notForRows}"`,
+      `${notForRows} needs a single model: name only its module, and use --cfg for its cfg file`,
     );
+  if (files.strays.length > 0 && modelsOnly)
+    throw usageError(`${files.strays[0]} is no module, cfg file or directory: for traces, use "synod check"`);
   if (files.missing.length > 0) throw new InputError('no-file', 'no such file', { file: files.missing[0] });
   if (request.cfg !== undefined && ofModels.length === 0)
     throw new InputError(
@@ -67,7 +81,7 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
       `no cfg file or trace in ${files.empty[0] ?? operands.join(', ')}${exception}`,
     );
   }
-  return plan('check', jobs);
+  return plan('rows', jobs);
 }
 
 /** The cfg files under the arguments, and the nearby ones that may belong to a named module. */
@@ -83,7 +97,10 @@ function relevantCfgs(
     .filter((cfg) => isGiven(cfg) || rootOf(cfg) === '' || given.has(rootOf(cfg)))
     .map((cfg) => {
       const isAdopted =
-        isOrphan(cfg) && cfg.isValid && other === undefined && (isGiven(cfg) || cfg.isCovered);
+        isOrphan(cfg) &&
+        cfg.isValid &&
+        other === undefined &&
+        (isGiven(cfg) || (cfg.isCovered && cfg.origin === 'beside'));
       const module = isAdopted && only ? only.file : cfg.module;
       return { ...cfg, module, isExcluded: cfg.isExcluded || excluded.has(rootOf({ ...cfg, module })) };
     });
@@ -93,24 +110,22 @@ function isOrphan({ module }: FoundCfg): boolean {
   return typeof module !== 'string' && module.code === 'no-module';
 }
 
-/** A module that is the only argument stands for one model, as it does for `synod explore`, unless it has only other cfg files. */
+/** A module stands for all its cfg files. As the only argument it is one model if it has no others, or an option asks for one. */
 function onlyModel(
-  { operands: [module = '', ...others], isSplit }: CheckRequest,
+  { operands: [module = '', ...others], isSplit, notForRows }: CheckRequest,
   { modules, cfgs, ownCfg }: Files,
 ): Model | undefined {
   if (isSplit === true || others.length > 0 || modules[0]?.file !== module || modules[0].isExcluded)
     return undefined;
   const cfg = ownCfg?.file ?? defaultCfg(module);
-  if (ownCfg === undefined)
-    return cfgs.some((other) => other.origin === 'beside' && rootOf(other) !== '')
-      ? undefined
-      : { cfg, module };
-  return ownCfg.isAvailable ? { cfg, module } : undefined;
+  const hasOthers = cfgs.some((other) => rootOf(other) !== '' && resolve(other.file) !== resolve(cfg));
+  if (hasOthers && (notForRows === undefined || ownCfg === undefined)) return undefined;
+  return ownCfg?.isAvailable === false ? undefined : { cfg, module };
 }
 
 // A cfg file with another error may be that of a named module.
 const isMeant = (cfg: FoundCfg): boolean =>
-  isGiven(cfg) || (cfg.origin === 'beside' && (cfg.isCovered || !isOrphan(cfg)));
+  isGiven(cfg) || rootOf(cfg) !== '' || (cfg.origin === 'beside' && (cfg.isCovered || !isOrphan(cfg)));
 
 const modelJob = (model: Model): Job => ({ type: 'model', model });
 

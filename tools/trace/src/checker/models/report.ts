@@ -7,7 +7,7 @@ import type { ShardReport, TraceReport } from '@synod/validate';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
 import { escapeXml } from '../../terminal/junit-xml.js';
-import { overriddenChecks } from '../../terminal/overridden.js';
+import { commandRemarks } from '../../terminal/left-out.js';
 import { clearStatusLine } from '../../terminal/progress.js';
 import { shardText } from '../../terminal/shard.js';
 import type { ExploreFlags } from '../explore/flags.js';
@@ -97,7 +97,7 @@ export async function printResult(result: Result, flags: ExploreFlags): Promise<
 function planLines({ plan, shard, conclusion }: Result): readonly string[] {
   const excluded = filesWith('excluded', plan).length;
   return [
-    ...uncheckedLines(overriddenChecks(conclusion)),
+    ...uncheckedLines(commandRemarks(conclusion)),
     ...(excluded === 0 ? [] : [`excluded: ${counted(excluded, 'file')}`]),
     ...(shard === undefined ? [] : [shardText(shard, 'files')]),
   ];
@@ -136,9 +136,16 @@ function resultText(result: Result, { color, coverage }: ExploreFlags): string {
   if (runs.length > 1) notes.push(...uncheckedByRun(runs));
   const unexplained = repeatedRuns(runs);
   const repeated = repeatFinder();
+  // Whoever checks one model that expects a violation wants to see it.
+  const isOnlyModel = rows.length === 1 && rows[0]?.model?.expected !== undefined;
   const details = rows
     .filter((row) => !unexplained.has(row.result as TraceReport))
-    .filter((row) => (!hasPassed(row) || coverage === true) && repeated(row) === undefined && !isAllSaid(row))
+    .filter(
+      (row) =>
+        (!hasPassed(row) || coverage === true || isOnlyModel) &&
+        repeated(row) === undefined &&
+        !isAllSaid(row),
+    )
     .map(
       (row) =>
         `${bold(`${labels[row.conclusion.verdict].toUpperCase()} ${row.test.name}`)}\n${detailText(row)}`,

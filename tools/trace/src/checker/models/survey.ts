@@ -35,9 +35,13 @@ export interface CheckRequest {
   readonly tracesOnly?: string | undefined;
   /** An option that no model takes. */
   readonly notForModels?: string | undefined;
-  /** An option that only `explore` or `validate` takes. */
+  /** An option that no trace takes. */
+  readonly notForTraces?: string | undefined;
+  /** Whether the traces in directories are ignored. */
+  readonly modelsOnly?: boolean;
+  /** An option that needs a single model. */
   readonly notForRows?: string | undefined;
-  /** Whether an option selects among the files, which `explore` cannot. */
+  /** Whether an option selects among the files, so that even one model is a row. */
   readonly isMultiModelRun?: boolean;
 }
 
@@ -73,9 +77,11 @@ export interface Files {
   /** Files without Synod's header that might have been meant as traces. */
   readonly logs: readonly Found[];
   readonly missing: readonly string[];
+  /** The arguments that can be neither a model nor one of the command's traces. */
+  readonly strays: readonly string[];
   /** The directories among the arguments that hold nothing to check. */
   readonly empty: readonly string[];
-  /** The cfg file that `explore` would take for the first argument, if that is a module, and the file exists or is given. */
+  /** The cfg file of the first argument, if that is a module, and the file exists or is given. */
   readonly ownCfg:
     | {
         readonly file: string;
@@ -96,7 +102,7 @@ export interface Files {
 
 /** @throws InputError if a pattern matches nothing, or a directory cannot be read */
 export async function findFiles(request: CheckRequest): Promise<Files> {
-  const { operands, ownTraces = [], cfg, spec, libraries, exclude, tracesOnly } = request;
+  const { operands, ownTraces = [], cfg, spec, libraries, exclude, tracesOnly, modelsOnly } = request;
   const isExcluded = exclusionTest(exclude);
   const paths = expandPatterns(operands);
   const named = new Set(paths.map((path) => resolve(path)));
@@ -139,7 +145,9 @@ export async function findFiles(request: CheckRequest): Promise<Files> {
   const roots = [spec, ...modulePaths, ...cfgs.map(({ module }) => module)].filter(
     (root) => typeof root === 'string',
   );
-  const selections = await Promise.all(tracesOnly === undefined ? listings.map(tracesOf) : []);
+  const selections = await Promise.all(
+    tracesOnly === undefined && modelsOnly !== true ? listings.map(tracesOf) : [],
+  );
   const own = expandPatterns(ownTraces)
     .flatMap(listFiles)
     .map(({ file }) => found(file, 'contained'));
@@ -156,6 +164,9 @@ export async function findFiles(request: CheckRequest): Promise<Files> {
     excludesOwnTraces,
     logs: others('logs'),
     missing: paths.filter((path) => !existsSync(path)),
+    strays: paths
+      .filter((path) => !isModule(path) && !isCfg(path) && !isDirectory(path))
+      .filter((path) => modelsOnly === true || !existsSync(path)),
     empty: paths.filter((path, i) => isDirectory(path) && !isExcluded(path) && isEmpty(listings[i])),
     ownCfg: isModule(operands[0] ?? '') ? ownCfgOf(operands[0] ?? '', cfg, cfgs) : undefined,
     ...readModules(roots, libraries),

@@ -22,8 +22,8 @@ export const graphOnlyPolicy: Policy = {
   actionConstraints: 'reject',
   symmetry: 'reject',
   view: 'reject',
-  alias: { remark: 'not-applied' },
-  periodic: { remark: 'not-applied' },
+  alias: 'ignore',
+  periodic: 'ignore',
 };
 
 /**

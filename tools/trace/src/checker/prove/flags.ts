@@ -1,10 +1,9 @@
 import { type RemarkOptions } from '@synod/checklist/internal';
 import type { ProveOptions } from '@synod/prover';
 import { InputError } from '@synod/tla';
-import type { OverriddenOption } from '../../terminal/overridden.js';
 
 /** The parsed flags of `synod prove`. */
-export interface ProveFlags extends RemarkOptions, OverriddenOption {
+export interface ProveFlags extends RemarkOptions {
   readonly invariant?: readonly string[];
   readonly spec?: string;
   readonly theorem?: readonly string[];

@@ -4,7 +4,6 @@ import type { Project } from '@synod/models/internal';
 import type { ProveOptions, TheoremResult } from '@synod/prover';
 import { proveModule } from '@synod/prover/internal';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
-import { overriddenChecks } from '../../terminal/overridden.js';
 import { terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
 import { publishResult } from '../reports/publish.js';
@@ -50,8 +49,6 @@ export async function proveCommand(
     removeHandler();
   }
   const report = toReport(modules, signal.aborted, flags);
-  if (flags.json !== true)
-    for (const line of uncheckedLines(overriddenChecks(report.conclusion))) console.log(line);
   const unneeded = report.conclusion.unchecked.filter(({ waiver }) => waiver === 'unused-allowance');
   if (flags.json !== true && file === undefined)
     for (const line of uncheckedLines(unneeded)) console.log(line);

@@ -2,7 +2,6 @@ import { Checklist, type Conclusion, settle } from '@synod/checklist/internal';
 import type { ProofResult, TheoremResult } from '@synod/prover';
 import { verdictOf } from '@synod/prover/internal';
 import { counted } from '@synod/tla/internal';
-import { withOverridden } from '../../terminal/overridden.js';
 import type { ProveFlags } from './flags.js';
 
 export interface ModuleReport extends ProofResult {
@@ -22,7 +21,7 @@ export function toReport(
 ): Report {
   const checklist = new Checklist();
   for (const { conclusion, module } of modules) checklist.include(conclusion, module);
-  const conclusion = withOverridden(settle(checklist.conclude({ isInterrupted }), flags), flags);
+  const conclusion = settle(checklist.conclude({ isInterrupted }), flags);
   const verdict = verdictOf(conclusion);
   const causes = modules.filter((module) => module.verdict === verdict);
   const message = (verdict === 'proved' ? causes : causes.slice(0, 1))

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { type Conclusion, describeCheck, uncheckedLines } from '@synod/checklist/internal';
 import { InputError, type Place } from '@synod/tla';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
-import { overriddenChecks } from '../../terminal/overridden.js';
+import { commandRemarks } from '../../terminal/left-out.js';
 import { isGitHub } from './request.js';
 
 export interface ReportOptions {
@@ -64,16 +64,11 @@ function missingCases(conclusion: Conclusion, cases: readonly JunitCase[]): read
     inconclusive: cases.some(({ error }) => error !== undefined),
   }[conclusion.verdict];
   if (!isShown) return [verdictCase('the whole run', conclusion)];
-  const listed = overriddenChecks(conclusion);
-  const leftOut = listed.filter(({ waiver, deniedWaiver }) => (waiver ?? deniedWaiver) === 'left-out');
-  const output = uncheckedLines(listed.filter((check) => !leftOut.includes(check))).join('\n');
-  const text = uncheckedLines(leftOut).join('\n');
-  const outcome = leftOut[0]?.status === 'waived' ? { skipped: text } : { error: text };
-  const isListed = text === '' || cases.some((test) => test.output?.includes(text));
-  return [
-    ...(output === '' ? [] : [{ name: 'the options', seconds: 0, output }]),
-    ...(isListed ? [] : [{ name: 'the files that were left out', seconds: 0, ...outcome }]),
-  ];
+  const remarks = commandRemarks(conclusion);
+  const text = uncheckedLines(remarks).join('\n');
+  if (text === '' || cases.some((test) => test.output?.includes(text))) return [];
+  const outcome = remarks.every(({ status }) => status === 'waived') ? { skipped: text } : { error: text };
+  return [{ name: 'the arguments', seconds: 0, ...outcome }];
 }
 
 /** The test case that a conclusion amounts to. By default, its text names the checks that failed or were not made. */

@@ -8,6 +8,7 @@ const outputFlags: ReadonlyMap<string | undefined, readonly OutputFlag[]> = new 
   ['check', ['--junit', '--html']],
   ['explore', ['--junit', '--html', '--save-trace']],
   ['validate', ['--junit', '--html']],
+  ['conform', ['--junit']],
   ['coverage', ['--junit', '--html', '--out']],
   ['drive', ['--junit']],
   ['history', ['--junit', '--picture']],

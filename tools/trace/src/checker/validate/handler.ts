@@ -13,14 +13,14 @@ import {
   isCompanionFile,
 } from '@synod/validate/internal';
 import { colours } from '../../terminal/display.js';
-import { withOverridden } from '../../terminal/overridden.js';
+import { withLeftOut } from '../../terminal/left-out.js';
 import { distinctPaths, exclusionTest, expandPatterns } from '../../terminal/patterns.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
 import { listFiles } from '../models/find-models.js';
 import { catalogueOf, selectionOf } from '../open/specification.js';
 import { raiseOptimisationThreshold, tuneHeapForStreaming } from '../optimisation-threshold.js';
-import type { ValidateOptions } from './command.js';
+import type { ValidateOptions } from './options.js';
 import { printReports, printSuspicion } from './print-reports.js';
 
 /**
@@ -37,7 +37,7 @@ export async function validateCommand(
   const leftOut = options.leftOut?.filter(
     ({ usedBy }) => !result.executions.some(({ spec }) => usedBy?.includes(spec)),
   );
-  const conclusion = withOverridden(result.conclusion, { ...options, leftOut });
+  const conclusion = withLeftOut(result.conclusion, { ...options, leftOut });
   await printReports({ ...result, conclusion }, options, colours(options.color), viewerTraces);
   return conclusion;
 }

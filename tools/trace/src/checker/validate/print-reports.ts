@@ -17,14 +17,14 @@ import { thousands } from '@synod/tla/internal';
 import { type ConcludedTraces, groupByDirectory } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
-import { overriddenChecks } from '../../terminal/overridden.js';
+import { commandRemarks } from '../../terminal/left-out.js';
 import { shardText } from '../../terminal/shard.js';
 import { plainTable } from '../../terminal/table.js';
 import { publishResult } from '../reports/publish.js';
 import type { EarlyFinding } from '../reports/request.js';
 import { brokenRuleText, repeatedNote, repeatedRuns } from './broken-rules.js';
-import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
+import type { ValidateOptions } from './options.js';
 import { recordLines, skippedFilesText, skippedLinesText } from './skipped-text.js';
 import { uncheckedByRun } from './unchecked-runs.js';
 
@@ -75,8 +75,8 @@ export async function printReports(
     console.log(
       [...(reports.length === 0 && skippedText !== undefined ? [skippedText] : []), shardLine].join('\n'),
     );
-  const overridden = uncheckedLines(overriddenChecks(result.conclusion));
-  if (options.json !== true) for (const line of overridden) console.log(line);
+  const remarks = uncheckedLines(commandRemarks(result.conclusion));
+  if (options.json !== true) for (const line of remarks) console.log(line);
   if (options.together === true && reports.some(mayMixRuns))
     console.error(
       'synod: --together read several directories as one run. If each is a run of its own, use --per-directory.',
@@ -89,7 +89,7 @@ export async function printReports(
       return [...annotations(reports), ...skippedFileAnnotations(skipped, rejectsSkipped)];
     },
     async html() {
-      const problems = [skippedText, shardLine, ...overridden].filter((line) => line !== undefined);
+      const problems = [skippedText, shardLine, ...remarks].filter((line) => line !== undefined);
       const models = await (await import('../page/viewed-models.js')).traceModels(reports, options);
       const content: ReportContent = { judged: viewerTraces, problems, models };
       return (await import('@synod/page')).pageText(content);

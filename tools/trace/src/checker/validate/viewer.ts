@@ -1,7 +1,7 @@
 import type { TraceReport } from '@synod/conformance';
 import { toValidatedTrace, type ValidatedTrace } from '@synod/page';
 import { withOriginalLogLines } from '../page/logged-lines.js';
-import type { ValidateOptions } from './command.js';
+import type { ValidateOptions } from './options.js';
 
 /** Each report as the trace viewer shows it, with its states if they were recorded. */
 export function forViewer(

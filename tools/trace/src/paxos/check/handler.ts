@@ -31,8 +31,8 @@ import {
 } from './model.js';
 import { printReport, type Report } from './report.js';
 
-/** The options of `synod check`. */
-export interface CheckOptions extends RemarkOptions {
+/** The options of `synod conform`. */
+export interface ConformOptions extends RemarkOptions {
   readonly tlc?: boolean;
   readonly fresh?: boolean;
   readonly json?: boolean;
@@ -41,13 +41,13 @@ export interface CheckOptions extends RemarkOptions {
 }
 
 /**
- * Runs `synod check [MODEL…]`, which compares the TypeScript transcriptions with their TLA+ as formulas, and then with
+ * Runs `synod conform [MODEL…]`, which compares the TypeScript transcriptions with their TLA+ as formulas, and then with
  * TLC's state graphs.
  */
-export async function checkCommand(
+export async function conformCommand(
   project: Project,
   names: readonly string[],
-  options: CheckOptions,
+  options: ConformOptions,
 ): Promise<Conclusion> {
   const models = chooseModels(
     project,
@@ -76,15 +76,14 @@ export async function checkCommand(
   // Omit the cache notice after an error, so that the error is the only line printed.
   if (cachedSides.length > 0 && results.every(({ reason }) => reason === undefined))
     console.error(cacheNotice(cachedSides));
-  results = results.map((result) => ({ ...result, conclusion: settle(result.conclusion, options) }));
+  results = results.map((result) => ({ ...result, conclusion: settle(result.conclusion, options, []) }));
   const checklist = new Checklist();
   for (const result of results) checklist.include(result.conclusion, result.model);
-  if (formulas !== undefined)
-    checklist.include(settle(concludeFormulas(formulas, results), options), 'the formulas');
-  const conclusion = checklist.conclude();
+  if (formulas !== undefined) checklist.include(concludeFormulas(formulas, results), 'the formulas');
+  const conclusion = settle(checklist.conclude(), options);
   if (options.json === true) console.log(reportJson({ results, formulas, conclusion }));
   else printReport({ results, formulas, conclusion }, colours(options.color));
-  await publishResult('check', conclusion, options, {
+  await publishResult('conform', conclusion, options, {
     cases: () => [...formulaCases(formulas, results, options), ...junitCases(results)],
   });
   return conclusion;
@@ -158,7 +157,7 @@ function formulaCases(
 ): readonly JunitCase[] {
   if (formulas === undefined || (formulas.differences.length === 0 && formulas.reason === undefined))
     return [];
-  const conclusion = settle(concludeFormulas(formulas, results), options);
+  const conclusion = settle(concludeFormulas(formulas, results), options, []);
   const text = formulas.reason ?? formulasText(formulas, colours(false));
   return [verdictCase('the formulas', conclusion, { text, place: formulas.differences[0]?.code })];
 }

@@ -46,8 +46,7 @@ export function concludeReplay(checklist: Checklist, replayed: Replayed): Conclu
   const { saved, applied, failure } = replayed;
   checklist.add(savedRun);
   if (failure !== undefined) checklist.fail(savedRun);
-  else if (applied === 0) checklist.leaveUndecided(savedRun, skippedText(replayed));
-  else if (applied < saved) checklist.remark(savedRun, 'skipped-moves', skippedText(replayed));
+  else if (applied === 0 || applied < saved) checklist.leaveUndecided(savedRun, skippedText(replayed));
   else checklist.pass(savedRun, { unit: 'requested steps', count: applied });
   return checklist.conclude();
 }

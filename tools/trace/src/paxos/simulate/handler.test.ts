@@ -44,7 +44,7 @@ describe('synod simulate --log', () => {
       seeds: { from: 12, to: 13 },
       shard: { index: 2, count: 3, selected: 2, total: 5 },
       tally: { runs: 2 },
-      unchecked: [{ waiver: 'other-shards' }],
+      unchecked: [{ name: 'the other seeds', status: 'waived' }],
     });
   });
 

@@ -39,7 +39,7 @@ export function printReplay(
   checklist: Checklist,
   { moves }: SimulatedRun['schedule'],
   { schedule }: SimulatedRun,
-  { json, color, deny }: Pick<SimulateOptions, 'deny' | 'json' | 'color'>,
+  { json, color, allow, deny }: Pick<SimulateOptions, 'allow' | 'deny' | 'json' | 'color'>,
   result: {
     readonly failure: string | undefined;
     /** The JSON fields specific to this kind of run. */
@@ -51,7 +51,7 @@ export function printReplay(
   const { failure, specification } = result;
   const replayed = { saved: moves.length, applied: schedule.moves.length, failure };
   const { saved, applied } = replayed;
-  const conclusion = settle(concludeReplay(checklist, replayed), { deny });
+  const conclusion = settle(concludeReplay(checklist, replayed), { allow, deny });
   if (json === true) {
     const counts = { moves: applied, of: saved, reproduced: applied > 0 && applied === saved };
     console.log(
@@ -82,9 +82,7 @@ function replayVerdict(
   if (verdict === 'violated') return isReproduced ? [] : [`${paint.red('fails')}, but ${caveat}`];
   if (verdict === 'inconclusive')
     return [`${paint.yellow('inconclusive')}: ${isReproduced ? 'not everything was checked.' : caveat}`];
-  return isReproduced
-    ? [`${paint.green('conforms')}: the run is a behaviour of ${specification}.`]
-    : [`${paint.yellow('conforms')}, but ${caveat} The applied moves are a behaviour of ${specification}.`];
+  return [`${paint.green('conforms')}: the run is a behaviour of ${specification}.`];
 }
 
 export function violationLines(

@@ -45,7 +45,7 @@ describe('options', () => {
     ],
     [
       '--engine fast',
-      "error: option '--engine <engine>' argument 'fast' is invalid. Allowed choices are graph, model, spec, tlc, window.",
+      "error: option '--engine <name>' argument 'fast' is invalid. Allowed choices are graph, model, spec, tlc, window.",
     ],
     [
       '--ballots -1',
@@ -84,7 +84,7 @@ describe('options', () => {
     for (const option of ['--together', '--suggest-hidden', '--max-frontier <n>', '--html <file>']) {
       expect(help).toContain(`  ${option} `);
     }
-    expect(help.replaceAll(/\s+/g, ' ')).toContain('Exit codes: 0 all traces conform, 1 a trace diverges');
+    expect(help.replaceAll(/\s+/g, ' ')).toContain('Exit codes: 0 checked and holds, 1 violation found');
     await expect(program(() => {}).parseAsync(['validate'], { from: 'user' })).rejects.toThrow(
       "missing required argument 'trace'",
     );

@@ -1,11 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  checkLinearizability,
-  type HistoryEvent,
-  type Model,
-  type NotLinearizable,
-} from '@synod/linearizable';
+import { type HistoryEvent, type Model, type NotLinearizable } from '@synod/linearizable';
+import { searchHistory } from '@synod/linearizable/internal';
 import { type Findings, hasPassed } from './report.js';
 
 /** A client's identity in a history. */
@@ -114,7 +110,7 @@ export function checkHistories(histories: readonly History[], dir: string, findi
     calls.unknown += unknown;
     findings.services.set(name, calls);
     findings.maxWriteLatencyMs = Math.max(findings.maxWriteLatencyMs, maxWriteLatencyMs(events));
-    const verdict = checkLinearizability(events, model, { seconds: checkTimeoutSeconds });
+    const verdict = searchHistory(events, model, { seconds: checkTimeoutSeconds });
     if (verdict.type === 'unknown')
       findings.inconclusive.push(
         `${objectName(name, verdict.key)}: the linearizability check was inconclusive`,

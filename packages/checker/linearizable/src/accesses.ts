@@ -1,22 +1,19 @@
 // Finds out whether any result of a history could have depended on a write.
-import { inspect } from 'node:util';
-import type { HistoryEvent, Model, Operation } from '@synod/linearizable';
-import { operationsOf } from '@synod/linearizable/internal';
+import { type HistoryEvent, type Operation, operationsOf } from './history.js';
+import type { Model } from './model.js';
+import { canonical } from './values.js';
 
 /** How a history uses its objects. */
 export interface Accesses {
   readonly objects: ReadonlySet<string>;
-  /** Whether some compared result could have depended on a write. */
-  readonly observesWrite: boolean;
-  /** If results were compared but none could, the cause and the remedy. */
+  /** If results were compared but none could have depended on a write, the cause and the remedy. */
   readonly doubt?: string;
 }
 
 /** Stands for the object of a history without keys, and for all parts of the state. */
 const everything = '';
 
-/** @param hasInitial whether the user gave an initial value, which stands for a write before the history */
-export function accessesOf(events: readonly HistoryEvent[], model: Model, hasInitial: boolean): Accesses {
+export function accessesOf(events: readonly HistoryEvent[], model: Model): Accesses {
   const firstWrites = new Map<string, Operation>();
   const lastReads = new Map<string, Operation>();
   for (const operation of operationsOf(events)) {
@@ -34,19 +31,19 @@ export function accessesOf(events: readonly HistoryEvent[], model: Model, hasIni
     ([object, { returned }]) =>
       ((sharesState ? write?.[1] : firstWrites.get(object))?.called ?? Infinity) < returned,
   );
-  if (observesWrite || read === undefined) return { objects, observesWrite };
+  if (observesWrite || read === undefined) return { objects };
   if (write !== undefined) {
     const doubt = `no object is read after it is written: ${describe(write, 'writes')}, and ${describe(read, 'reads')}. Read after writing, with the same key`;
-    return { objects, observesWrite, doubt };
+    return { objects, doubt };
   }
   const readNames = new Set(events.filter(({ type }) => type === 'ok').map(({ f }) => f));
   const failed = events.find(({ type, f }) => type === 'fail' && !readNames.has(f));
-  if (failed === undefined && hasInitial) return { objects, observesWrite: true };
+  if (failed === undefined && model.hasInitialValue === true) return { objects };
   const doubt =
     failed === undefined
       ? 'nothing was written. Record successful writes in the same history'
-      : `every write failed, first on line ${failed.line}. Make some succeed, and record "info" if an outcome is unknown`;
-  return { objects, observesWrite, doubt };
+      : `every write failed, first${failed.line === undefined ? ` "${failed.f}"` : ` on line ${failed.line}`}. Make some succeed, and record "info" if an outcome is unknown`;
+  return { objects, doubt };
 }
 
 function classify(
@@ -68,12 +65,9 @@ function classify(
 }
 
 function keyText(key: unknown): string {
-  if (key === undefined) return everything;
-  return typeof key === 'string'
-    ? JSON.stringify(key)
-    : inspect(key, { sorted: true, breakLength: Infinity });
+  return key === undefined ? everything : canonical(key);
 }
 
-function describe([object, { line }]: readonly [string, Operation], verb: string): string {
-  return `line ${line} ${verb}${object === everything ? '' : ` the key ${object}`}`;
+function describe([object, { f, line }]: readonly [string, Operation], verb: string): string {
+  return `${line === undefined ? `"${f}"` : `line ${line}`} ${verb}${object === everything ? '' : ` the key ${object}`}`;
 }
