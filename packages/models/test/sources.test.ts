@@ -43,9 +43,12 @@ it('skipped lines make the result inconclusive if they could affect the verdict'
   const skipped = { file: 'run', count: 1, lines: [2], reason: 'not JSON' };
   const good = { ...trace('consensus.ndjson'), leftOut: [skipped] };
   const bad = { ...trace('consensus-two-values.ndjson'), leftOut: [{ ...skipped, damaged: 2 }] };
-  expect(reportTrace(good, model, ['run']).verdict).toBe('conforms');
-  const [strict, damaged] = [reportTrace(good, model, ['run']), reportTrace(bad, model, ['run'])];
-  expect([strict.verdict, strict.reason]).toEqual(['could not tell', expect.stringContaining('run: line 2')]);
+  expect(reportTrace(good, model, ['run'], { allow: ['skipped-lines'] }).verdict).toBe('conforms');
+  const [doubted, damaged] = [reportTrace(good, model, ['run']), reportTrace(bad, model, ['run'])];
+  expect([doubted.verdict, doubted.reason]).toEqual([
+    'could not tell',
+    expect.stringContaining('run: line 2'),
+  ]);
   expect([damaged.verdict, damaged.reason]).toEqual([
     'could not tell',
     expect.stringContaining('run:2 was skipped'),

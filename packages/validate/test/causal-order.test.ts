@@ -50,7 +50,7 @@ describe.each([2, 5100])('a causal run with %i tickets', (count) => {
 
   it.each([
     ['diverges', {}],
-    ['conforms', { invariants: undefined, timeoutMs: 1e6 }],
+    ['diverges', { timeoutMs: 1e6 }],
   ])('%s with an invariant that only one pass violates: %o', async (verdict, options) => {
     const report = await check({ run: [header('causal'), ...tickets(count, true, 'Sneak')] }, options);
     const explanation = { event: { index: 2 * count - 1 }, causal: { observer: 'b' } };
@@ -66,7 +66,7 @@ describe.each([2, 5100])('a causal run with %i tickets', (count) => {
       ...tickets(count, true).filter(({ process }) => process === name),
     ];
     const together = (order: string) =>
-      check({ a: log('a', 'causal'), b: log('b', order) }, { together: true });
+      check({ a: log('a', 'causal'), b: log('b', order) }, { together: true, allow: ['order-dependent'] });
     expect(await together('causal')).toMatchObject({
       verdict: 'diverges',
       divergence: { first: { index: 2 * count - 1 } },
@@ -146,11 +146,14 @@ describe('a causal run', () => {
 });
 
 describe('a run with "clock"', () => {
-  it.each(['Use', 'Sneak'])('lists an early %s as suspicious', async (action) => {
+  it.each(['Use', 'Sneak'])('doubts an early %s', async (action) => {
     const run = [header('clock'), ...tickets(2, true, action)];
     const unchecked = [{ waiver: 'order-dependent', name: expect.stringContaining('run.ndjson:5') }];
-    expect(await check({ run }, { deny: ['all'] })).toMatchObject({ verdict: 'conforms', unchecked });
-    expect((await check({ run }, { deny: ['suspicious'] })).verdict).toBe('could not tell');
+    expect(await check({ run }, { allow: ['order-dependent'] })).toMatchObject({
+      verdict: 'conforms',
+      unchecked,
+    });
+    expect((await check({ run })).verdict).toBe('could not tell');
     expect((await check({ run: [header('clock'), ...tickets(2, false, action)] })).unchecked).toEqual([]);
   });
 
@@ -169,7 +172,7 @@ describe('a run with "clock"', () => {
     async (isEarly, verdict, reasons) => {
       const events = tickets(7000, isEarly, 'Sneak');
       const run = [header('clock'), ...events.slice(0, -2), ...events.slice(-2).toReversed()];
-      const report = await check({ run }, { deny: ['order-dependent'] });
+      const report = await check({ run });
       expect([report.verdict, report.unchecked?.map(({ reason }) => reason)]).toEqual([verdict, reasons]);
     },
   );

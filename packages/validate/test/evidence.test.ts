@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { validateRoom } from './room.js';
 
-/** The verdict, followed by the waivers. */
+/** The verdict, followed by the doubts and warnings. */
 async function check(...args: Parameters<typeof validateRoom>): Promise<string> {
   const { verdict, unchecked } = await validateRoom(...args);
-  return [verdict, ...unchecked.flatMap(({ waiver, deniedWaiver }) => waiver ?? deniedWaiver ?? [])].join(
-    ' ',
-  );
+  return [verdict, ...unchecked.flatMap(({ waiver }) => waiver ?? [])].join(' ');
 }
 
 const header = { trace: 1, spec: 'Room' };
@@ -21,9 +19,10 @@ const good = [header, step('a', 0), step('a', 1)];
 const streamed = 10_500;
 
 it('lists deadlock only if the cfg file asks for it', async () => {
-  expect(await check({ good }, { deny: ['all', 'suspicious'] })).toBe('conforms');
-  expect(await check({ good }, { sections: 'CHECK_DEADLOCK FALSE' })).toBe('conforms');
-  expect(await check({ good }, { sections: 'CHECK_DEADLOCK TRUE' })).toBe('conforms needs-search');
+  const listed = async (sections: string) => (await validateRoom({ good }, { sections })).unchecked;
+  expect(await listed('')).toEqual([]);
+  expect(await listed('CHECK_DEADLOCK FALSE')).toEqual([]);
+  expect(await listed('CHECK_DEADLOCK TRUE')).toMatchObject([{ kind: 'deadlock', status: 'waived' }]);
 });
 
 describe('a run without a step', () => {
@@ -33,8 +32,8 @@ describe('a run without a step', () => {
 
   it.each([4, streamed])('is vacuous with %i events, unlike one with a step', async (length) => {
     const aliased = [header, ...empty(length)];
-    expect(await check({ aliased })).toBe('conforms no-steps');
-    expect(await check({ aliased }, { deny: ['vacuous'] })).toBe('could not tell no-steps');
+    expect(await check({ aliased }, { allow: ['no-steps'] })).toBe('conforms no-steps');
+    expect(await check({ aliased })).toBe('could not tell no-steps');
     expect(await check({ run: [header, inside('a'), ...empty(length)] })).toBe('conforms');
   });
 
@@ -43,11 +42,9 @@ describe('a run without a step', () => {
   });
 
   it('is allowed beside other runs, even in another shard', async () => {
-    expect(await check({ idle, good }, { deny: ['vacuous'] })).toBe('conforms');
+    expect(await check({ idle, good })).toBe('conforms');
     for (const index of [1, 2])
-      expect(await check({ idle, good }, { deny: ['vacuous'], shard: { index, count: 2 } })).toMatch(
-        /^conforms/,
-      );
+      expect(await check({ idle, good }, { shard: { index, count: 2 } })).toMatch(/^conforms/);
   });
 
   it('is listed for a partitioned log only if every instance is idle', async () => {
@@ -56,7 +53,7 @@ describe('a run without a step', () => {
       { id: 1, ...inside() },
       { id: 2, ...inside(...people) },
     ];
-    expect(await check({ log: log() }, { mapping })).toBe('conforms no-steps');
+    expect(await check({ log: log() }, { mapping })).toBe('could not tell no-steps');
     expect(await check({ log: log('a') }, { mapping })).toBe('conforms');
   });
 });
@@ -66,7 +63,7 @@ it('suspects clocks that were never merged', async () => {
     [0, 1].map((seq) => step(p, seq, { clock: { ...seen, [p]: seq + 1 } }));
   const alone = [{ ...header, order: 'clock' }, ...visit('a')];
   const clocks = [...alone, ...visit('b', { a: 0 })];
-  expect(await check({ clocks }, { deny: ['all'] })).toBe('conforms unordered-processes');
+  expect(await check({ clocks })).toBe('conforms unordered-processes');
   expect(await check({ clocks }, { deny: ['suspicious'] })).toBe('could not tell unordered-processes');
   expect(await check({ alone, merged: [...alone, ...visit('b', { a: 2 })] })).toBe('conforms');
 });
@@ -79,8 +76,8 @@ describe('files that are checked separately', () => {
   const [a, b] = [log('a', 0), log('b', 3)];
 
   it('are listed if they look like one run, and the remedies find the bug', async () => {
-    expect(await check({ a, b }, { deny: ['vacuous'] })).toBe('conforms separate-files');
-    expect(await check({ a, b }, { deny: ['all'] })).toBe('could not tell separate-files');
+    expect(await check({ a, b })).toBe('conforms separate-files');
+    expect(await check({ a, b }, { deny: ['suspicious'] })).toBe('could not tell separate-files');
     expect(await check({ a: log('a', 0, streamed), b })).toBe('conforms separate-files');
     expect(await check({ a, b }, { together: true })).toBe('diverges');
     const runs = { '1/a': a, '1/b': b, '2/a': a, '2/b': b };
@@ -96,6 +93,6 @@ describe('files that are checked separately', () => {
 
   it('are only suspicious if one has several processes', async () => {
     const whole = [...a, step('a', 0, { process: 'c', start: 20, end: 21 })];
-    expect(await check({ whole, b }, { deny: ['all'] })).toBe('conforms unordered-processes');
+    expect(await check({ whole, b })).toBe('conforms unordered-processes');
   });
 });

@@ -20,7 +20,7 @@ function write(files: Record<string, string | Uint8Array>): string[] {
 const eventOf = ([action, ...params]: Line) => ({ action, params });
 const ndjson = (values: readonly object[]) => values.map((value) => `${JSON.stringify(value)}\n`).join('');
 const trace = (lines: readonly Line[], header = {}) =>
-  ndjson([{ trace: 1, spec: 'ObservedRaft', ...header }, ...lines.map(eventOf)]);
+  ndjson([{ trace: 1, spec: 'ObservedRaft', ...three, ...header }, ...lines.map(eventOf)]);
 
 /** One file per server, in the given order. */
 function split(lines: readonly Line[], servers: readonly string[], header = {}, fields: Fields = () => ({})) {
@@ -31,7 +31,7 @@ function split(lines: readonly Line[], servers: readonly string[], header = {}, 
 }
 
 async function check(files: Record<string, string | Uint8Array>, options: ValidateTracesOptions = {}) {
-  const { executions } = await validateTraces(write(files), options);
+  const { executions } = await validateTraces(write(files), { allow: ['nothing-to-check'], ...options });
   expect(executions).toHaveLength(1);
   return executions[0] as (typeof executions)[number];
 }
@@ -39,6 +39,7 @@ async function check(files: Record<string, string | Uint8Array>, options: Valida
 const total = { order: 'total' };
 const together = { together: true };
 const three = { constants: { Voters: ['a', 'b', 'c'] } };
+const unlisted = { constants: undefined };
 const violates = (name: string) => ({ verdict: 'diverges', divergence: { rule: { name } } });
 const inconclusive = (text: string) => ({ verdict: 'could not tell', reason: expect.stringContaining(text) });
 
@@ -73,7 +74,9 @@ const orders = ['abc', 'acb', 'bac', 'bca', 'cab', 'cba'].map((order) => order.s
 
 it('reads a rotated log as one', async () => {
   const lines = [{ action: '$.action', params: '$.params' }];
-  const [map] = write({ 'map.json': JSON.stringify({ map: 1, spec: 'ObservedRaft', ...total, lines }) });
+  const [map] = write({
+    'map.json': JSON.stringify({ map: 1, spec: 'ObservedRaft', ...total, ...three, lines }),
+  });
   const rotated = (steps: readonly Line[]) => {
     const events = steps.map(eventOf);
     return check(
@@ -85,7 +88,13 @@ it('reads a rotated log as one', async () => {
   expect(await rotated(earlyCommit)).toMatchObject({ verdict: 'diverges' });
 });
 
-it('infers the servers, and needs no model', async () => {
+it('needs the voters for a pass, but not for a violation', async () => {
+  const file = (lines: Line[]) => ({ 'run.ndjson': trace(lines, { ...total, ...unlisted }) });
+  expect(await check(file(correct))).toMatchObject(inconclusive('{"Voters": ["a","b","c"]}'));
+  expect(await check(file(earlyCommit))).toMatchObject(violates('CommitRule'));
+});
+
+it('needs no model', async () => {
   expect(await check({ 'run.ndjson': trace(correct) })).toMatchObject({
     verdict: 'conforms',
     against: 'voters a, b, c',
@@ -108,8 +117,8 @@ it('names the rule, its definition and the lines that led to it', async () => {
 });
 
 it('says so if nothing was committed', async () => {
-  const report = await check({ 'run.ndjson': trace(correct.slice(0, 5)) });
-  expect(report).toMatchObject({ verdict: 'conforms' });
+  const report = await check({ 'run.ndjson': trace(correct.slice(0, 5)) }, { allow: [] });
+  expect(report).toMatchObject({ verdict: 'could not tell' });
   expect(report.unchecked?.[0]).toMatchObject({ waiver: 'nothing-to-check' });
 });
 
@@ -153,16 +162,16 @@ describe('the order of the lines', () => {
     expect(await check(split(earlyCommit, ['a', 'b', 'c']), together)).toMatchObject({ verdict: 'conforms' });
   });
 
-  it('follows timestamps, but only warns unless the clock is shared', async () => {
+  it('follows timestamps, but only doubts unless the clock is shared', async () => {
     const files = (lines: Line[], header = {}) => split(lines, ['a', 'b', 'c'], header, timed());
     const interval = { order: 'interval' };
     expect(await check(files(correct, interval), together)).toMatchObject({ verdict: 'conforms' });
     expect(await check(files(earlyCommit, interval), together)).toMatchObject(violates('CommitRule'));
-    expect(await check(files(earlyCommit), together)).toMatchObject({
+    expect(await check(files(earlyCommit), { ...together, allow: ['skipped-lines'] })).toMatchObject({
       verdict: 'conforms',
       warnings: [expect.stringContaining('CommitRule')],
     });
-    expect(await check(files(earlyCommit), { ...together })).toMatchObject(inconclusive('timestamps'));
+    expect(await check(files(earlyCommit), together)).toMatchObject(inconclusive('timestamps'));
   });
 
   it('refuses "causal", unless another file of the run says "clock"', async () => {
@@ -173,7 +182,7 @@ describe('the order of the lines', () => {
     const refused = inconclusive('cannot check "causal"');
     expect(await check({ 'a.ndjson': file('a', 'causal') })).toMatchObject(refused);
     expect(await check(files('causal'), together)).toMatchObject(refused);
-    const mixed = await check(files('clock'), together);
+    const mixed = await check(files('clock'), { ...together, allow: ['skipped-lines', 'nothing-to-check'] });
     expect(mixed).toMatchObject({ verdict: 'conforms', order: 'clock' });
     expect(mixed.warnings).toContainEqual(expect.stringContaining('counts as "clock"'));
   });
@@ -223,7 +232,7 @@ describe('missing lines are no violation', () => {
     );
   });
 
-  it.each([{}, three])("one server's file is validated alone: %j", async (header) => {
+  it.each([unlisted, three])("one server's file is validated alone: %j", async (header) => {
     expect(await check(split(correct, ['a'], header))).toMatchObject(inconclusive('--together'));
   });
 
@@ -291,12 +300,14 @@ it.each<[string, (text: string) => Uint8Array]>([
 it('compares commands by value, and server numbers exactly', async () => {
   const [a, b] = ['18446744073709551615', '18446744073709551614'];
   const run = (command: object) =>
-    trace([...election.slice(0, 2), ['Store', 'a', 1, 1, { k: 1, v: 2 }], ['Store', 'b', 1, 1, command]])
+    trace([...election.slice(0, 2), ['Store', 'a', 1, 1, { k: 1, v: 2 }], ['Store', 'b', 1, 1, command]], {
+      constants: { Voters: ['a', 'b'] },
+    })
       .replaceAll('"a"', a)
       .replaceAll('"b"', b);
   expect(await check({ 'run.ndjson': run({ v: 2, k: 1 }) })).toMatchObject({
     verdict: 'conforms',
-    against: `voters ${b}, ${a}`,
+    against: expect.stringContaining(b),
   });
   expect(await check({ 'run.ndjson': run({ k: 1 }) })).toMatchObject(violates('LogMatching'));
 });
@@ -308,6 +319,7 @@ it("reads the servers' own logs through a mapping", async () => {
       map: 1,
       spec: 'ObservedRaft',
       format: 'logfmt',
+      constants: { Voters: ['a', 'b'] },
       lines: [
         {
           when: { '$.msg': 'voted' },
@@ -394,7 +406,7 @@ describe('no pass for what was not checked', () => {
     const run = (term: number, constants = {}) =>
       check({
         'run.ndjson': trace(parse(`Vote a a 1; Vote b a 1; Store a 0 ${term} x; Store b 0 ${term} y`), {
-          constants,
+          constants: { ...three.constants, ...constants },
         }),
       });
     expect(await run(1)).toMatchObject(inconclusive('"FirstIndex": 0'));
@@ -403,13 +415,13 @@ describe('no pass for what was not checked', () => {
   });
 
   it('an empty file hides a voter', async () => {
-    expect(await check(split(parse(`${elected}; Commit a 1`), [...abc, 'd', 'e']), together)).toMatchObject(
-      inconclusive('List the initial voters'),
-    );
+    expect(
+      await check(split(parse(`${elected}; Commit a 1`), [...abc, 'd', 'e'], unlisted), together),
+    ).toMatchObject(inconclusive('List the initial voters'));
   });
 
   it("a voter's file is missing", async () => {
-    const run = (servers: string[]) => check(split(parse(elected), servers, three), { ...together });
+    const run = (servers: string[]) => check(split(parse(elected), servers, three), together);
     expect(await run(['a', 'b'])).toMatchObject(inconclusive('no lines of c'));
     expect(await run(abc)).toMatchObject({ verdict: 'conforms' });
   });
@@ -467,11 +479,14 @@ it('rejects a commit by the old voters that no order allows', async () => {
 
 describe('an empty file in the directory of a run without Voters', () => {
   it.each([
-    ['stderr.log', ['s1', 's2', 's3'], { verdict: 'conforms' }],
+    ['stderr.log', ['s1', 's2', 's3'], inconclusive('"Voters": ["s1","s2","s3"]')],
     ['s4.log', ['s1', 's2', 's3'], inconclusive('s4.log: the file has no events')],
     ['d.log', ['a', 'b', 'c'], inconclusive('d.log: the file has no events')],
   ])('may be a silent server only if it is named like one: %s beside %s', async (empty, servers, outcome) => {
-    const logs = servers.map((server) => [`${server}.log`, trace([['Vote', server, servers[0], 1]])]);
+    const logs = servers.map((server) => [
+      `${server}.log`,
+      trace([['Vote', server, servers[0], 1]], unlisted),
+    ]);
     const [file = ''] = write({ ...Object.fromEntries(logs), [empty]: '' });
     const { executions } = await validateTraces([dirname(file)], together);
     expect(executions).toMatchObject([outcome]);

@@ -48,7 +48,7 @@ describe.each([{}, { partitionBy: '$.#attributes.order' }, { every: { process: '
     }
 
     it('equal timestamps keep their order only within a scope', async () => {
-      expect(await validate('$.#body', records(correct, 'billing'))).toBe('conforms, coarse-times');
+      expect(await validate('$.#body', records(correct, 'billing'))).toBe('could not tell, coarse-times');
       expect(await validate('$.#body', records(correct, 'shop'))).toBe('conforms');
       expect(await validate('$.#body', records(faulty, 'shop'))).toBe('diverges');
     });
@@ -56,9 +56,9 @@ describe.each([{}, { partitionBy: '$.#attributes.order' }, { every: { process: '
     it.each<[string, Parameters<typeof spans>[1]]>([
       ['start in one millisecond', (seq) => [0, 30 - seq]],
       ['overlap by less than one', (seq) => [seq * 3000, seq * 3000 + 3200]],
-    ])('a pass says that it reordered spans that %s', async (_, times) => {
+    ])('doubts a pass that reordered spans that %s', async (_, times) => {
       expect(await validate('$.name', spans(correct, times))).toBe('conforms');
-      expect(await validate('$.name', spans(faulty, times))).toBe('conforms, coarse-times');
+      expect(await validate('$.name', spans(faulty, times))).toBe('could not tell, coarse-times');
       expect(await validate('$.name', spans(faulty, times), '$.#attributes.seq')).toBe('diverges');
     });
 

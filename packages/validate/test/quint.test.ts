@@ -16,7 +16,7 @@ async function validate(definitions: string, ...states: readonly [object, ...obj
     trace,
     JSON.stringify({ '#meta': { source: 'job.qnt' }, vars: Object.keys(states[0]), states }),
   );
-  return (await validateTraces([trace], { spec })).verdict;
+  return (await validateTraces([trace], { spec, allow: ['no-steps'] })).verdict;
 }
 
 const variant = (tag: string, value: unknown = { '#tup': [] }): object => ({ tag, value });

@@ -68,7 +68,7 @@ it('a divergence after a skipped archive is inconclusive', async () => {
   shop.write('other.log.1', line('placed'));
   expect(await shop.validate('.')).toMatchObject({ verdict: 'diverges' });
   shop.write('app.log.1', line('placed'));
-  expect(await shop.validate('.', { strict: false })).toMatchObject({ verdict: 'could not tell' });
+  expect(await shop.validate('.', { allow: ['skipped-lines'] })).toMatchObject({ verdict: 'could not tell' });
 });
 
 it.each([

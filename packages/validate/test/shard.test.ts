@@ -74,14 +74,16 @@ it('finds a divergence in exactly one shard, and says what the others left out',
       selected: result.executions.length,
       total: 3,
     });
-    expect(result.unchecked).toContainEqual(expect.objectContaining({ waiver: 'other-shards' }));
+    expect(result.unchecked).toContainEqual(
+      expect.objectContaining({ name: 'the other files', status: 'waived' }),
+    );
   }
 });
 
 it('skips a file that is not a trace even if a shard has no other, unless no shard has a trace', async () => {
   const results = await validateShards(directory({ 'run.log': good, 'notes.txt': 'notes' }), 5);
   expect(results.map(({ shard }) => shard?.selected)).not.toContain(2);
-  expect(results.filter(({ verdict }) => verdict !== 'conforms')).toEqual([]);
+  expect(results.filter(({ verdict }) => verdict !== 'conforms')).toMatchObject([{ executions: [] }]);
   expect(results.flatMap(({ skippedFiles }) => skippedFiles)).toHaveLength(1);
   const withoutTraces = await validateShards(directory({ 'notes.txt': 'notes' }), 2);
   expect(withoutTraces.map(({ verdict }) => verdict)).toContain('could not tell');

@@ -34,12 +34,12 @@ it.each<[string, ValidateTracesOptions]>([
   expect(printers.flatMap(({ mock }) => mock.calls)).toEqual([]);
 });
 
-it('lists the files of a directory that it skips, and does not pass with them if it is strict', async () => {
+it('lists the files of a directory that it skips, and does not pass with them unless that is allowed', async () => {
   const dir = temporaryDirectory();
   const notes = join(dir, 'notes.md');
   copyFileSync(good, join(dir, 'run.ndjson'));
   writeFileSync(notes, 'notes');
-  expect(await validateTraces([dir])).toMatchObject({
+  expect(await validateTraces([dir], { allow: ['skipped-lines'] })).toMatchObject({
     verdict: 'conforms',
     skippedFiles: [{ file: notes }],
     unchecked: expect.arrayContaining([expect.objectContaining({ name: notes, waiver: 'skipped-lines' })]),
@@ -65,30 +65,33 @@ it('lists an inconclusive trace with its reason', async () => {
   ]);
 });
 
-it('cannot enforce invariants on a graph without its module', async () => {
+it('cannot check the invariants of a known cfg file on a graph without its module', async () => {
   const options = { graph: file('traces/tlc/MCConsensus') };
-  expect((await validateTraces([good], options)).verdict).toBe('could not tell');
+  const cfg = file('specs/MCConsensus.cfg');
+  expect((await validateTraces([good], options)).verdict).toBe('conforms');
+  expect((await validateTraces([good], { ...options, cfg })).verdict).toBe('could not tell');
+  expect((await validateTraces([good], { ...options, cfg, invariants: false })).verdict).toBe('conforms');
   const spec = file('specs/MCConsensus.tla');
   expect((await validateTraces([good], { ...options, spec })).verdict).toBe('conforms');
 });
 
 it.each([
-  ['Decide', 'conforms'],
-  ['Phase2b', 'could not tell'],
-])('with no-decisions denied, a %s step of another module named Paxos gives: %s', async (action, verdict) => {
+  ['Decide', []],
+  ['Phase2b', [{ kind: 'decisions', status: 'waived' }]],
+])('a %s step of another module named Paxos lists %j', async (action, unchecked) => {
   const dir = writeFiles({
     'Paxos.tla': `---- MODULE Paxos ----\nVARIABLE x\nInit == x = 0\n${action} == x' = 1\nNext == ${action}\n====`,
     'Paxos.cfg': 'INIT Init NEXT Next',
     'run.ndjson': `{"trace":1,"spec":"Paxos"}\n{"action":"${action}"}\n`,
   });
-  const options = { spec: join(dir, 'Paxos.tla'), deny: ['no-decisions'] } as const;
-  expect((await validateTraces([join(dir, 'run.ndjson')], options)).verdict).toBe(verdict);
+  const options = { spec: join(dir, 'Paxos.tla') };
+  expect((await validateTraces([join(dir, 'run.ndjson')], options)).unchecked).toMatchObject(unchecked);
 });
 
 it.each<[unknown, object, string]>([
   [[good], { timeout: 5 }, 'unknown-option'],
   [[good], { engine: 'fast' }, 'options'],
-  [[good], { strict: 'yes' }, 'options'],
+  [[good], { strict: true }, 'unknown-option'],
   [[good], { model: 'MCConsensus', spec: 'Other.tla' }, 'options'],
   [[good], { signal: new AbortController().signal }, 'options'],
   [[good, bad], { follow: true }, 'options'],

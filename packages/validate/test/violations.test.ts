@@ -104,8 +104,7 @@ const overbooked = [4, unsound, 'reserved["nut"] 2 by-event 4', 'shelf["nut"] 1 
 
 describe('a violated invariant', () => {
   it.each([
-    ['enforced', {}, 'diverges'],
-    ['as a warning', { invariants: undefined }, 'conforms'],
+    ['complete', {}, 'diverges'],
     ['followed', { follow: true, signal: AbortSignal.abort() }, 'diverges'],
   ])('is explained: %s', async (_, options, verdict) => {
     const report = await validate('INVARIANT Sound', [...overbooking, event('Audit')], options);
@@ -185,16 +184,16 @@ describe('a violated invariant', () => {
     expect(facts(await validate('INVARIANT Sound', events, {}, { order: 'clock' }))).toEqual(overbooked);
   });
 
-  it.each([true, undefined])('is explained in an instance of a log (invariants: %s)', async (invariants) => {
+  it('is explained in an instance of a log', async () => {
     const rule = { when: { '$.msg': 'reserved' }, action: 'Reserve', params: { i: '$.item' } };
     const map = write(
       'map.json',
       JSON.stringify({ map: 1, spec: 'Stock', partitionBy: '$.shop', lines: [rule] }),
     );
     const lines = ['a', 'b', 'c', 'b'].map((shop) => ({ shop, msg: 'reserved', item: 'nut' }));
-    const report = await validateLines('INVARIANT Sound', lines, { map, invariants });
+    const report = await validateLines('INVARIANT Sound', lines, { map });
     expect(facts(report)).toEqual(overbooked);
-    expect(report.instances?.reports.map(facts)).toEqual(invariants ? [overbooked] : []);
+    expect(report.instances?.reports.map(facts)).toEqual([overbooked]);
   });
 
   it('is explained long after its events were dropped, and says what is not known', async () => {

@@ -18,16 +18,15 @@ Next == Arm \/ Fire
 
 const eventsOf = (run: string) => run.split(' ').map((action) => ({ action }));
 const traceOf = (run: string) => traceOfLines({ trace: 1, spec: 'M' }, eventsOf(run));
-const options = {};
 
 describe('an ASSUME', () => {
   it.each([
     ['STRING # {}', 'conforms', []],
-    [String.raw`\A k \in Nat : k + 1 > k`, 'conforms', [{ waiver: 'unevaluated-assumption' }]],
+    [String.raw`\A k \in Nat : k + 1 > k`, 'conforms', [{ kind: 'assumption', status: 'waived' }]],
     [String.raw`1 \div 0 = 0`, 'could not tell', [{ status: 'undecided' }]],
     [String.raw`STRING # {} /\ 1 \div 0 = 0`, 'could not tell', [{ status: 'undecided' }]],
   ])('%s gives the verdict "%s"', async (assumption, verdict, unchecked) => {
-    expect(reportTrace(traceOf('Arm'), await open(assumption), ['run'], options)).toMatchObject({
+    expect(reportTrace(traceOf('Arm'), await open(assumption), ['run'])).toMatchObject({
       verdict,
       unchecked,
     });

@@ -13,15 +13,13 @@ NoTails == side # "tails"
 
 const toss = (id: number) => ({ do: 'Toss', id });
 const partitioned = { partitionBy: '$.id' };
-const enforced = {};
 
 it.each([
-  ['invariant', 'an undecided invariant', {}, [toss(1)], enforced],
-  ['invariant', 'it and a waived line', {}, [toss(1), {}], enforced],
-  ['unchecked', 'it and a line that must not be skipped', {}, [toss(1), {}], { ...enforced }],
-  ['unchecked', 'a denied waiver of it', {}, [toss(1)], { deny: ['not-enforced'] }],
-  ['invariant', 'it in one instance', partitioned, [toss(1)], enforced],
-  ['unchecked', 'it in two instances', partitioned, [toss(1), toss(2)], enforced],
+  ['invariant', 'an undecided invariant', {}, [toss(1)], {}],
+  ['invariant', 'it and an allowed line', {}, [toss(1), {}], { allow: ['skipped-lines'] }],
+  ['unchecked', 'it and a line that must not be skipped', {}, [toss(1), {}], {}],
+  ['invariant', 'it in one instance', partitioned, [toss(1)], {}],
+  ['unchecked', 'it in two instances', partitioned, [toss(1), toss(2)], {}],
 ] as const)('throws the code %s for %s', async (code, _, fields, records, options) => {
   const model = await modelOfText(module, 'INIT Init NEXT Next INVARIANT NoTails');
   const trace = await traced(

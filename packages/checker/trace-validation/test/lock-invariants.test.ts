@@ -130,7 +130,7 @@ describe.each([
 });
 
 it.each([
-  { heard: 0, verdict: 'conforms' },
+  { heard: 0, verdict: 'could not tell' },
   { heard: 1, verdict: 'diverges' },
 ])('$verdict with clocks, if the holder had heard $heard other entries', ({ heard, verdict }) => {
   const clocks = [{ a: 1 }, { a: 1, b: 1 }, { a: 2, ...(heard > 0 && { b: heard }) }, { a: 1, b: 2 }];

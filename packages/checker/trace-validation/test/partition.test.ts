@@ -85,8 +85,8 @@ describe('a partitioned log', () => {
     );
     const message =
       'log:7: invariant NoRefund is violated at this event (instance b), and in 1 other instance';
-    expect(await report(fields, lines)).toMatchObject({ verdict: 'conforms', warnings: [message] });
     expect(await report(fields, lines)).toMatchObject({
+      invariants: [{ message }],
       verdict: 'diverges',
       instances: { diverging: 2, reports: [{ key: 'b' }, { key: 'c' }] },
     });

@@ -62,6 +62,7 @@ it.each([
 ])('finds the order of $race', async ({ init, actions, next, logs }) => {
   const report = reportTrace(concurrent(...logs), await modelOf(init, actions, next), ['run'], {
     patience: 200,
+    allow: ['order-dependent'],
   });
   expect(report).toMatchObject({ verdict: 'conforms' });
 });
@@ -85,5 +86,8 @@ it('conforms although hidden steps are endless in another order', async () => {
   const model = await modelOf('0', actions, String.raw`Up \/ Call \/ Retry \/ C \/ D`);
   const { header, events } = concurrent(['Up'], ['Call'], ['C'], ['D']);
   const trace = { header: { ...header, hidden: ['Retry'] }, events, warnings: [] };
-  expect(reportTrace(trace, model, ['run'], { patience: 200, maxFrontier: 500 }).verdict).toBe('conforms');
+  expect(
+    reportTrace(trace, model, ['run'], { patience: 200, maxFrontier: 500, allow: ['order-dependent'] })
+      .verdict,
+  ).toBe('conforms');
 });

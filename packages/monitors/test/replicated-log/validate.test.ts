@@ -197,17 +197,13 @@ describe('a run of the replicated log', () => {
 
   it('may end in a truncated line, which is reported', async () => {
     const truncate = forProcess('a3', (lines) => lines.join('\n').slice(0, -20));
-    const { verdict, matched, events, skippedLines } = await validateChanged(truncate);
+    const { verdict, matched, events, skippedLines, unchecked } = await validateChanged(truncate);
     expect([verdict, events - matched, skippedLines?.[0]?.reason]).toEqual([
       'conforms',
       0,
       expect.stringContaining('truncated'),
     ]);
-    const strict = await validateChanged(truncate);
-    expect([strict.verdict, plain(strict.reason)]).toEqual([
-      'could not tell',
-      expect.stringMatching(/^a3\.ndjson: line 29 .*skipped \(truncated.*--strict/),
-    ]);
+    expect(unchecked).toMatchObject([{ waiver: 'skipped-lines', status: 'undecided' }]);
   });
 
   it('diverges at the first event that is disabled, and reports the false guard', async () => {

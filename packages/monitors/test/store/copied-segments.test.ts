@@ -17,7 +17,7 @@ describe('a copy in which one member’s files end early', () => {
       events: 7,
       covered: { slots: { from: 1, to: 1 }, omitted: { events: 4, members: ['a2'] }, gaps: [] },
     });
-    expect(report.unchecked?.map(({ waiver }) => waiver)).toContain('after-prefix');
+    expect(report.unchecked?.map(({ name }) => name)).toContain('the end of the traces');
   });
 
   test.each<[string, (script: Script) => Script, string]>([

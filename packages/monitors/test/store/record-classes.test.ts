@@ -5,10 +5,7 @@ import { fromStart, Script } from './segment-script.js';
 test('traces without records conform, and the report lists each class as not recorded', async () => {
   const { verdict, unchecked = [] } = await fromStart().validate();
   expect(verdict).toBe('conforms');
-  const waived = (waiver: string): string[] =>
-    unchecked.flatMap((check) => (check.waiver === waiver ? check.name : []));
-  expect(waived('not-recorded')).toEqual(recordClasses.map(({ subject }) => subject));
-  expect(waived('out-of-reach')).toContain('the correctness of results');
+  expect(unchecked).toMatchObject(recordClasses.map(({ subject }) => ({ name: subject, status: 'waived' })));
 });
 
 test('an unknown class or record is inconclusive', async () => {

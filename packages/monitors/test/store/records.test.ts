@@ -148,18 +148,15 @@ describe('restores', () => {
 
   test('a header carries the digest of a snapshot whose record has been deleted', async () => {
     const script = new Script().configuration(1, { records: ['restores'], saved: [9, 1] });
-    const { divergence, unchecked } = await script
-      .event('a3', 'Restored', { index: 9, digest: 2 })
-      .validate();
+    const { divergence } = await script.event('a3', 'Restored', { index: 9, digest: 2 }).validate();
     expect(divergence?.first).toMatchObject({ process: 'a3', line: 2 });
-    expect(unchecked).toContainEqual(expect.objectContaining({ waiver: 'out-of-reach' }));
   });
 
   test('a restore of a snapshot that precedes the trace is listed as not checked', async () => {
     const script = saved().event('a3', 'Restored', { index: 5, digest: 2 });
     expect(await coverage(script, 'restores')).toEqual({ verdict: 'conforms', examined: 0, skipped: 1 });
     expect((await script.validate()).unchecked).toContainEqual(
-      expect.objectContaining({ name: 'the state after a restore', waiver: 'nothing-to-check' }),
+      expect.objectContaining({ name: 'the state after a restore', status: 'waived' }),
     );
   });
 });

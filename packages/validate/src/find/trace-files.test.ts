@@ -77,9 +77,9 @@ it('a dangling symlink in a directory is included so that its error is reported'
   expect(traceFiles([links], [undefined, join(links, 'none')]).files).toEqual([dangling]);
 });
 
-it('with --strict, skipped lines make the result inconclusive', () => {
+it('describes skipped lines', () => {
   const skipped = { file: 'log', count: 7, lines: [3, 4], reason: 'not JSON' };
   expect(skippedReasons({ leftOut: [skipped] })).toEqual([
-    'log: 7 lines, starting with line 3, were skipped (not JSON), which does not allow',
+    'log: 7 lines, starting with line 3, were skipped (not JSON)',
   ]);
 });

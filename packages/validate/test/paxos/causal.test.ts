@@ -41,7 +41,12 @@ async function follow(text: string, events: number) {
   const onProgress = (status: string) => {
     if (status.includes(` ${events} events`)) stop.abort();
   };
-  const { executions } = await validateTraces([file], { follow: true, signal: stop.signal, onProgress });
+  const { executions } = await validateTraces([file], {
+    follow: true,
+    allow: ['nothing-to-check'],
+    signal: stop.signal,
+    onProgress,
+  });
   return executions[0] as TraceReport;
 }
 
@@ -76,9 +81,9 @@ describe.each([
     expect(outcomeOf(await check(run(correct(text))))).toBe('conforms');
   });
 
-  it('is only listed with "clock"', async () => {
+  it('is a doubt with "clock"', async () => {
     const report = await check(run(faulty(text), 'clock'));
-    expect(report.verdict).toBe('conforms');
+    expect(report.verdict).toBe('could not tell');
     expect(waivers(report)).toContain('order-dependent');
     expect(waivers(await check(run(correct(text), 'clock')))).not.toContain('order-dependent');
   });
@@ -102,25 +107,23 @@ describe('a causal Paxos run', () => {
   });
 
   it.each([
-    [0, []],
-    [2000, [expect.stringContaining('time ran out')]],
-  ])('conforms with "clock" if the passes start after %i of 1000 ms', async (elapsedMs, reasons) => {
+    [0, 'conforms', []],
+    [2000, 'could not tell', [expect.stringContaining('time ran out')]],
+  ])('with "clock", passes that start after %i of 1000 ms give: %s', async (elapsedMs, expected, reasons) => {
     onTestFinished(() => void vi.restoreAllMocks());
     const take = vi.spyOn(LineMatcher.prototype, 'take');
     const isMerged = () => take.mock.results.filter(({ value }) => value === true).length >= 3;
     vi.spyOn(performance, 'now').mockImplementation(() => (isMerged() ? elapsedMs : 0));
     const { verdict, unchecked = [] } = await check(run(proposed, 'clock'), { timeoutMs: 1000 });
     const listed = unchecked.filter(({ waiver }) => waiver === 'order-dependent');
-    expect([verdict, listed.map(({ reason }) => reason)]).toEqual(['conforms', reasons]);
+    expect([verdict, listed.map(({ reason }) => reason)]).toEqual([expected, reasons]);
   });
 
-  it('lists a proposal that only an unheard promise would justify as lucky', async () => {
+  it('rejects a proposal that only an unheard promise would justify', async () => {
     const text = `Request p x; ${proposed}; Accept a 1 x < p; Promise b 2; Promise c 2; Request k y < c; Promise a 3; Promise b 3; Promise c 3; Propose q 3 y < k a b [c]`;
-    const report = await check(run(faulty(text)));
-    expect(report.verdict).toBe('conforms');
-    expect(waivers(report)).toContain('safe-by-luck');
-    expect(waivers(await check(run(correct(text))))).not.toContain('safe-by-luck');
-    expect(waivers(await check(run(faulty(text), 'clock')))).not.toContain('order-dependent');
+    expect(outcomeOf(await check(run(faulty(text))))).toBe('AdoptsHighestVote');
+    expect(outcomeOf(await check(run(correct(text))))).toBe('conforms');
+    expect(waivers(await check(run(faulty(text), 'clock')))).toContain('order-dependent');
   });
 
   it("is inconclusive if it depends on the order of one acceptor's processes", async () => {
@@ -139,7 +142,7 @@ describe('a causal Paxos run', () => {
       );
     expect(outcomeOf(await check(files('causal', 'causal', 'causal')))).toBe('PromisedByQuorum');
     expect(await check(files('causal', 'clock', 'causal'))).toMatchObject({
-      verdict: 'conforms',
+      reason: expect.stringContaining('order-dependent'),
       warnings: [expect.stringContaining('counts as "clock"')],
     });
   });

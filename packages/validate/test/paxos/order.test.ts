@@ -27,7 +27,7 @@ describe('the order of a Paxos run', () => {
     for (const input of [split(early), trace(early)]) {
       const { verdict, unchecked } = await check(input, { together: true });
       expect(verdict).toBe('conforms');
-      expect(unchecked).toContainEqual(expect.objectContaining({ waiver: 'unordered-nodes' }));
+      expect(unchecked).toContainEqual(expect.objectContaining({ name: 'the order across nodes' }));
     }
   });
 

@@ -162,20 +162,19 @@ describe('the rules of ObservedPaxos', () => {
   );
 
   it('each have a planted fault', () => {
-    const elsewhere = ['AdoptsHighestVote', 'ReportsHighestVote'];
+    const elsewhere = ['AdoptsHighestVote', 'VotesIncrease', 'ReportsHighestVote'];
     expect(new Set([...faults.map(([rule]) => rule), ...elsewhere])).toEqual(new Set(Object.keys(rules)));
   });
 
   it.each([trace, split])(
-    'allow a leader to adopt a whole log, and list AdoptsHighestVote',
+    'allow a leader to adopt a whole log only if AdoptsHighestVote is waived',
     async (write) => {
       const run = `${leader}; Accept a 7 1 x; PromiseAll b 2; PromiseAll c 2; PromiseAll a 3; PromiseAll c 3`;
-      const outcome = async (text: string, options = {}) =>
-        outcomeOf(await check(write(parse(text)), options));
-      const deny = ['safe-by-luck'];
-      expect(await outcome(`${run}; Propose c 7 3 y`)).toBe('conforms');
-      expect(await outcome(`${run}; Propose c 7 3 y`, { deny })).toMatch(/a voted for "x" in ballot 1/);
-      expect(await outcome(`${run}; Propose c 7 3 x`, { deny })).toBe('conforms');
+      const outcome = async (text: string, Waived: string[] = []) =>
+        outcomeOf(await check(write(parse(text), { Waived })));
+      expect(await outcome(`${run}; Propose c 7 3 y`)).toBe('AdoptsHighestVote');
+      expect(await outcome(`${run}; Propose c 7 3 y`, ['AdoptsHighestVote'])).toBe('conforms');
+      expect(await outcome(`${run}; Propose c 7 3 x`)).toBe('conforms');
       expect(await outcome(`${run.replace(leader, inOld)}; Propose c 7 3 y`)).toBe('KeepsEarlierValue');
     },
   );
@@ -213,19 +212,30 @@ describe('the rules of ObservedPaxos', () => {
     expect(outcomeOf(await check(trace(parse(text))))).toBe('conforms');
   });
 
-  it('allow a vote below an earlier vote, and list it, until the higher vote is ignored', async () => {
-    const run = `${proposed}; Promise a 2; Promise b 2; Propose q 2 y; Accept c 2 y; Accept c 1 x`;
-    const deny = ['vote-is-no-promise'] as const;
-    expect(outcomeOf(await check(trace(parse(run))))).toBe('conforms');
-    expect(outcomeOf(await check(trace(parse(run)), { deny }))).toMatch(/:9\) after its vote in ballot 2/);
-    expect(outcomeOf(await check(trace(parse(chosen)), { deny }))).toBe('conforms');
-    const inSlots = 'PromiseAll a 5; PromiseAll b 5; Propose p 7 5 x; Accept c 7 5 x; PromiseAll c';
-    expect(outcomeOf(await check(trace(parse(`${inSlots} 3`)), { deny }))).toMatch(
-      /after its vote in ballot 5/,
-    );
-    expect(outcomeOf(await check(trace(parse(`${inSlots} 5`)), { deny }))).toBe('conforms');
-    const forgotten = `${run}; Promise a 3; Promise c 3; Propose p 3 x`;
-    expect(outcomeOf(await check(trace(parse(forgotten))))).toBe('KeepsEarlierValue');
+  const late = `${proposed}; Promise a 2; Promise b 2; Propose q 2 y; Accept c 2 y; Accept c 1 x`;
+  const inSlots = 'PromiseAll a 5; PromiseAll b 5; Propose p 7 5 x; Accept c 7 5 x; PromiseAll c';
+
+  it.each([
+    [late, 'VotesIncrease', 'conforms'],
+    [`${chosen}; Accept c 1 x; Promise c 0`, 'VotesIncrease', 'conforms'],
+    [`${chosen}; Accept c 1 x; Promise c 2`, 'conforms', 'conforms'],
+    [`${inSlots} 3`, 'VotesIncrease', 'conforms'],
+    [`${inSlots} 5`, 'conforms', 'conforms'],
+    [`${late}; Promise a 3; Promise c 3; Propose p 3 x`, 'KeepsEarlierValue', 'KeepsEarlierValue'],
+  ])('take a vote for a promise: %s gives %s, and if that is waived %s', async (text, usual, waived) => {
+    for (const write of [trace, split]) {
+      expect(outcomeOf(await check(write(parse(text))))).toBe(usual);
+      expect(outcomeOf(await check(write(parse(text), { Waived: ['VotesIncrease'] })))).toBe(waived);
+    }
+  });
+
+  it.each([
+    [{ ballot: 1, value: 'x' }, 'conforms'],
+    [null, 'ReportsHighestVote'],
+  ])('let a promise below a vote report %j: %s', async (reported, outcome) => {
+    const promise = { action: 'Promise', params: { node: 'c', ballot: 0, reported } };
+    const text = `${trace(parse(`${chosen}; Accept c 1 x`))}${JSON.stringify(promise)}\n`;
+    expect(outcomeOf(await check(text))).toBe(outcome);
   });
 });
 
@@ -257,7 +267,7 @@ describe('a report', () => {
   it('lists a waived rule, and no waiver hides two decisions', async () => {
     const report = await check(trace(parse('Promise a 2; Promise a 1'), { Waived: ['PromisesIncrease'] }));
     expect(report.verdict).toBe('conforms');
-    expect(report.unchecked).toContainEqual(expect.objectContaining({ waiver: 'waived-rule' }));
+    expect(report.unchecked).toContainEqual(expect.objectContaining({ name: 'the rule PromisesIncrease' }));
     const Waived = Object.entries(rules).flatMap(([name, { isWaivable }]) => (isWaivable ? name : []));
     const lines = parse(`${chosen}; Decide p x; ${second}; Decide q y`);
     expect(outcomeOf(await check(trace(lines, { Waived })))).toBe('Agreement');
@@ -268,7 +278,7 @@ describe('a report', () => {
       (await check(trace(parse(text)))).unchecked?.map(({ name }) => name);
     expect(await names(chosen)).toEqual(['the decisions', 'the validity of the values', 'the acceptor c']);
     expect(await names(`Request k x; ${chosen}; Promise c 1; Decide p x`)).toEqual([]);
-    expect((await check(trace(parse(chosen)), { deny: ['vacuous'] })).verdict).toBe('could not tell');
+    expect((await check(trace(parse(chosen)), { allow: [] })).verdict).toBe('could not tell');
   });
 
   it('counts the situations that a run reaches', async () => {

@@ -104,14 +104,11 @@ describe.each([whole, streamed, growing].map((read) => ({ read, name: read.name 
   });
 });
 
-test('a run with a torn line passes with a warning, unless that is denied or the rest is wrong', async () => {
+test('a run with a torn line passes with a warning, unless the rest is wrong', async () => {
   const files = split(parse(`${chosen}; Decide a x`));
   const restarted = (line: string) => ({ ...files, 'b.ndjson': `${files['b.ndjson']}{"action":"Dec${line}` });
   const report = await check(restarted(decide));
   expect(report).toMatchObject({ verdict: 'conforms', matched: 7 });
   expect(report.warnings.join()).toMatch(/b\.ndjson:4.*restart.*newline/);
-  expect(await check(restarted(decide), { deny: ['skipped-lines'] })).toMatchObject({
-    verdict: 'could not tell',
-  });
   expect(await check(restarted(decide.replace('x', 'y')))).toMatchObject({ verdict: 'diverges' });
 });

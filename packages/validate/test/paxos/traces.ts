@@ -75,7 +75,9 @@ const host = { openProject: () => openProject(undefined) };
 export async function check(input: string | Record<string, string>, options: ValidateTracesOptions = {}) {
   const files = typeof input === 'string' ? { 'run.ndjson': input } : input;
   const dir = writeFiles(files);
-  const settings = {
+  const settings: ValidateTracesOptions = {
+    // Most scripts end before a decision.
+    allow: ['nothing-to-check'],
     together: typeof input !== 'string',
     map: 'map.json' in files ? join(dir, 'map.json') : undefined,
     ...options,

@@ -64,6 +64,9 @@ export type LogRecord = LogItem & {
   readonly gap?: string | undefined;
 };
 
+/** What `>>` in Windows PowerShell appends. It is valid UTF-8, but no rule would match it. */
+const utf16Text = /(?:[^\0]\0){3}/;
+
 /** A parsed line, with the envelope that recognizes it. */
 interface Entry {
   readonly item: LogItem;
@@ -146,6 +149,8 @@ export class RecordReader {
     const { format } = this.#layout;
     const line = joinCriLines(parts);
     const { text, place, isUnterminated } = line;
+    if (text.includes('\0') && utf16Text.test(text))
+      return this.#addItem(unreadable('it is in UTF-16, but the log begins in UTF-8', place), 0, records);
     const loss = lossInText(text);
     if (loss !== undefined) {
       const envelope = loss instanceof Unreadable ? undefined : journalEnvelope(true);

@@ -80,7 +80,7 @@ export function decideTrace(
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
   if (reason !== undefined) throw new InputError(code, reason, validation.outcome.first?.place);
-  const isInvariant = hingesOnInvariant(found);
+  const isInvariant = hingesOnInvariant(report);
   throw new InputError(isInvariant ? 'invariant' : 'unchecked', report.reason as string);
 }
 

@@ -34,7 +34,8 @@ function writeRun(dir: string, events: number): void {
     server,
     path: join(dir, server === undefined ? 'all.ndjson' : `servers/${server}.ndjson`),
   }));
-  for (const { path } of files) writeFileSync(path, '{"trace":1,"spec":"ObservedRaft","order":"total"}\n');
+  const header = { trace: 1, spec: 'ObservedRaft', order: 'total', constants: { Voters: servers } };
+  for (const { path } of files) writeFileSync(path, `${JSON.stringify(header)}\n`);
   for (let term = 1, left = events; left > 0; term += 1) {
     const lines = [...termLines(term)].slice(0, left);
     left -= lines.length;

@@ -1,0 +1,167 @@
+// Each doubt about a trace has a faulty input and a correct twin, with the same verdict in every front end.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { openSpecification } from '@synod/conformance/vitest';
+import { writeFiles } from '@synod/testing';
+import { type ValidateTracesOptions, validateTraces } from '@synod/validate';
+import { describe, expect, it } from 'vitest';
+import { synod } from '../synod.js';
+
+const ndjson = (...lines: readonly object[]) => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+
+const shelf = String.raw`---- MODULE Shelf ----
+EXTENDS Integers
+VARIABLE stock
+Init == stock = 0
+Add == stock' = stock + 1
+Take == stock' = stock - 1
+Sell == stock > 0 /\ stock' = stock - 1
+Next == Add \/ Take \/ Sell
+NotNegative == stock >= 0
+Always == []NotNegative
+Still == stock' = 1 - stock
+====`;
+
+const header = { trace: 1, spec: 'Shelf' };
+const steps = (...actions: string[]) => ndjson(header, ...actions.map((action) => ({ action })));
+const sale = (heard: object) =>
+  ndjson(
+    { ...header, order: 'clock' },
+    { process: 'a', seq: 0, clock: { a: 1 }, action: 'Add' },
+    { process: 'b', seq: 0, clock: { a: 1, b: 1 }, action: 'Add' },
+    { process: 'a', seq: 1, clock: { a: 2, b: 1 }, action: 'Sell' },
+    { process: 'a', seq: 2, clock: { a: 3, b: 1 }, action: 'Add' },
+    { process: 'b', seq: 1, clock: { a: 2, b: 2 }, action: 'Sell' },
+    { process: 'b', seq: 2, clock: { a: 2, b: 3, ...heard }, action: 'Sell' },
+  );
+
+const exitCodes = { conforms: 0, diverges: 1, 'could not tell': 2 };
+
+type Options = Pick<ValidateTracesOptions, 'allow' | 'deny'>;
+
+/** The exit code, or its equivalent, on which all front ends agree. */
+async function exitCode(text: string, sections: string, options: Options = {}): Promise<number | undefined> {
+  const cwd = writeFiles({
+    'Shelf.tla': shelf,
+    'Shelf.cfg': `INIT Init NEXT Next\n${sections}\n`,
+    'run.ndjson': text,
+  });
+  const [run, spec] = [join(cwd, 'run.ndjson'), join(cwd, 'Shelf.tla')];
+  const flags = Object.entries(options).flatMap(([name, values]) => [`--${name}`, String(values)]);
+  const complete = await validateTraces([run], { spec, ...options });
+  const followed = await validateTraces([run], {
+    spec,
+    follow: true,
+    signal: AbortSignal.abort(),
+    ...options,
+  });
+  const model = await openSpecification({ spec });
+  let matcher = 0;
+  try {
+    expect(run).toConformTo(model, options);
+  } catch (error) {
+    matcher = (error as Error).name === 'InputError' ? 2 : 1;
+  }
+  const { status } = await synod(['validate', run, '--spec', spec, ...flags]);
+  expect({ library: exitCodes[complete.verdict], follow: exitCodes[followed.verdict], matcher }).toEqual({
+    library: status,
+    follow: status,
+    matcher: status,
+  });
+  return status ?? undefined;
+}
+
+it.each(['INVARIANT NotNegative', 'PROPERTY Always'])('fails a trace that violates %s', async (section) => {
+  expect(await exitCode(steps('Add', 'Take', 'Take'), section)).toBe(1);
+  expect(await exitCode(steps('Add', 'Take'), section)).toBe(0);
+});
+
+describe.each([
+  ['skipped-lines', '', `${steps('Add')}{"action":"Ta`, steps('Add', 'Take')],
+  ['no-steps', '', ndjson(header, { state: { stock: 0 } }), ndjson(header, { state: { stock: 1 } })],
+  ['order-dependent', '', sale({}), sale({ a: 3 })],
+  ['initial-states-only', 'PROPERTY NotNegative', steps('Take', 'Add'), steps('Add', 'Take')],
+] as const)('the doubt %s', (doubt, sections, faulty, correct) => {
+  it('stands unless it is allowed', async () => {
+    expect(await exitCode(faulty, sections)).toBe(2);
+    expect(await exitCode(faulty, sections, { allow: [doubt] })).toBe(0);
+    expect(await exitCode(faulty, `${sections}\n\\* synod: allow ${doubt}`)).toBe(0);
+  });
+
+  it('spares the correct twin, where its allowance is a warning', async () => {
+    const deny = ['unused-allowance'] as const;
+    expect(await exitCode(correct, sections, { deny })).toBe(0);
+    expect(await exitCode(correct, sections, { deny, allow: [doubt] })).toBe(2);
+    expect(await exitCode(correct, `${sections}\n\\* synod: allow ${doubt}`, { deny })).toBe(2);
+  });
+});
+
+describe('a log', () => {
+  const rule = (action: string) => ({ when: { '$.action': action }, action });
+  const validate = async (log: string | Uint8Array, fields: object, sections = '', options: Options = {}) => {
+    const dir = writeFiles({
+      'Shelf.tla': shelf,
+      'Shelf.cfg': `INIT Init NEXT Next ${sections}`,
+      'map.json': JSON.stringify({ map: 1, spec: 'Shelf', lines: [rule('Add'), rule('Take')], ...fields }),
+    });
+    writeFileSync(join(dir, 'app.log'), log);
+    return (await validateTraces([join(dir, 'app.log')], { map: join(dir, 'map.json'), ...options })).verdict;
+  };
+  const added = ndjson({ action: 'Add' }).repeat(1000);
+
+  it.each([
+    ['is not JSON', '{"action":"Take","n":NaN}\n'],
+    ['is in UTF-16', Buffer.from('{"action":"Take"}\r\n', 'utf16le')],
+  ])('does not pass if a line %s, even if other lines are ignored', async (_, line) => {
+    const log = Buffer.concat([Buffer.from(added), Buffer.from(line)]);
+    const fields = { otherLines: 'ignore' };
+    expect(await validate(log, fields)).toBe('could not tell');
+    expect(await validate(log, fields, '', { allow: ['skipped-lines'] })).toBe('conforms');
+    expect(await validate(`${added}a remark\n`, fields)).toBe('conforms');
+  });
+
+  it.each([
+    ['Take', 'could not tell'],
+    ['Add', 'conforms'],
+  ])('evaluates a state predicate in each instance: the last %s', async (action, verdict) => {
+    const log = ndjson({ id: 1, action: 'Add' }, { id: 2, action: 'Add' }, { id: 3, action });
+    expect(await validate(log, { partitionBy: '$.id' }, 'PROPERTY NotNegative')).toBe(verdict);
+  });
+});
+
+describe('a run of a kit', () => {
+  const lines = (text: string) =>
+    text.split('; ').map((line) => {
+      const [action, ...words] = line.split(' ');
+      return { action, params: words.map((word) => (/^\d+$/.test(word) ? Number(word) : word)) };
+    });
+  const members = ['a', 'b', 'c'];
+  const raft = (text: string, order?: string) =>
+    ndjson({ trace: 1, spec: 'ObservedRaft', order, constants: { Voters: members } }, ...lines(text));
+  const paxos = (text: string) =>
+    ndjson({ trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: members } }, ...lines(text));
+  const stored = 'Vote a a 1; Vote b a 1; Enter c 1; Store a 1 1 x; Store b 1 1 x';
+  const read = `${stored}; Commit a 1; StartRead a 1; Read a 1 1`;
+  const voted = 'Promise a 1; Promise b 1; Propose a 1 x; Accept a 1 x; Accept b 1 x';
+  const model = { 'Shelf.tla': shelf, 'Shelf.cfg': 'INIT Init NEXT Still' };
+  const check = async (files: Record<string, string>, ...flags: string[]) =>
+    (await synod(['check', '.', ...flags], { cwd: writeFiles(files) })).status;
+
+  describe.each([{}, model])('beside the files %#', (others) => {
+    it.each([
+      ['nothing-to-check', raft(stored), raft(`${stored}; Commit a 1`)],
+      ['nothing-to-check', paxos(voted), paxos(`${voted}; Decide a x`)],
+      ['unordered-reads', raft(read), raft(read, 'total')],
+    ])('has the doubt %s unless it is allowed', async (doubt, faulty, correct) => {
+      expect(await check({ ...others, 'run.ndjson': faulty })).toBe(2);
+      expect(await check({ ...others, 'run.ndjson': faulty }, '--allow', doubt)).toBe(0);
+      expect(await check({ ...others, 'run.ndjson': correct })).toBe(0);
+    });
+
+    it('needs no commit if another run of its kit has one', async () => {
+      const idle = { ...others, 'idle.ndjson': raft(stored) };
+      expect(await check({ ...idle, 'busy.ndjson': raft(`${stored}; Commit a 1`) })).toBe(0);
+      expect(await check({ ...idle, 'busy.ndjson': paxos(`${voted}; Decide a x`) })).toBe(2);
+    });
+  });
+});
