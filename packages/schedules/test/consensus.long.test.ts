@@ -17,6 +17,8 @@ const anyOf =
 const five = ['n-1', 'n-2', 'n-3', 'n-4', 'n-5'];
 const [two, three] = [five.slice(0, 2), five.slice(0, 3)];
 
+const ofThree = { constants: { Acceptor: three } };
+
 const election =
   (votesBeforeWrite: boolean): ScheduleScenario =>
   ({ spawn, pause, log }) => {
@@ -34,32 +36,30 @@ const election =
   };
 
 it('finds a second vote, and passes the fix', async () => {
-  expect(await outcome(assertSchedules('ObservedRaft', election(false)))).toMatch(
+  const constants = { Voters: ['s1', 's2', 's3'] };
+  expect(await outcome(assertSchedules('ObservedRaft', election(false), { constants }))).toMatch(
     /^diverges: .* violates OneVotePerTerm/,
   );
-  expect(await outcome(assertSchedules('ObservedRaft', election(true)))).toBe('passed');
+  expect(
+    await outcome(
+      assertSchedules('ObservedRaft', election(true), { constants, allow: ['nothing-to-check'] }),
+    ),
+  ).toBe('passed');
 });
 
 describe.each(protocols)('$name', ({ name, constant, run }) => {
   const check = (runs: (readonly Line[])[], options?: ScheduleOptions) =>
-    outcome(assertSchedules(name, anyOf(...runs), options));
-  const constants = { [constant]: five };
-  const deny = ['inferred-members'] as const;
+    outcome(assertSchedules(name, anyOf(...runs), { constants: { [constant]: five }, ...options }));
 
-  it('lists inferred members, and not declared ones', async () => {
-    expect(await check([run(two)], { deny })).toMatch(/^inconclusive.*"n-1", "n-2"/s);
-    expect(await check([run(three)], { deny, constants })).toBe('passed');
+  it('requires the members, and a quorum of them', async () => {
+    expect(await check([run(two)], { constants: undefined })).toMatch(
+      new RegExp(`^(options|inconclusive).*${constant}`, 's'),
+    );
     expect(await check([run(two)], { constants: { [constant]: new Set(five) } })).toMatch(/^diverges/);
   });
 
   it('passes schedules that each mention only some members', async () => {
     expect(await check([run(three).slice(0, 1), run(three), run(five.slice(2)), []])).toBe('passed');
-    expect(await check([run([1, 2]), run([2, 3])])).toBe('passed');
-  });
-
-  it('does not pass a quorum that an earlier or later schedule shows to be too small', async () => {
-    expect(await check([run(two), run(five)])).toMatch(/^inconclusive.*Declare all members/s);
-    expect(await check([run(five), run(two)])).toMatch(/^inconclusive.*Declare all members/s);
   });
 
   it('replays a failure, and saves a trace on which validate fails too', async () => {
@@ -79,20 +79,17 @@ describe.each(protocols)('$name', ({ name, constant, run }) => {
     for (const line of lines)
       expect(await check([run(three), [line, ...run(three)]])).toMatch(/^inconclusive/);
     expect(await check([[]])).toMatch(/^inconclusive/);
-    expect(await check([run(three)], { constants: { Unknown: 1 } })).toMatch(/^inconclusive.*Unknown/s);
-    for (const options of [
-      { cfg: 'A.cfg' },
-      { maxStates: 5 },
-      { constants: { Quorum: 2 } },
-      { constants: { [constant]: () => {} } },
-    ])
+    expect(await check([run(three)], { constants: { [constant]: five, Unknown: 1 } })).toMatch(
+      /^inconclusive.*Unknown/s,
+    );
+    for (const options of [{ cfg: 'A.cfg' }, { maxStates: 5 }, { constants: { [constant]: () => {} } }])
       expect(await check([run(three)], options)).toMatch(/^options/);
   });
 });
 
 it('takes the voters from a Configure line, and asks for them if they change', async () => {
   const check = (lines: Line[], constants = {}) =>
-    outcome(assertSchedules('ObservedRaft', anyOf(lines), { constants, deny: ['inferred-members'] }));
+    outcome(assertSchedules('ObservedRaft', anyOf(lines), { constants }));
   expect(await check([['Configure', ['n-1', 0, three, []]], ...raftRun(two)])).toBe('passed');
   expect(await check([['Configure', ['n-1', 0, five, []]], ...raftRun(two)])).toMatch(/^diverges/);
   const change: Line[] = [...raftRun(two), ['Store', ['n-1', 2, 1, 'c']], ['Configure', ['n-1', 2, two, []]]];
@@ -111,22 +108,23 @@ it('does not fail a run because of servers that may be learners', async () => {
   );
 });
 
-it('lists a lack of evidence in every schedule, and any other waiver of one', async () => {
-  const { run } = protocols[1];
-  const waivers = async (...runs: (readonly Line[])[]) =>
-    (await assertSchedules('ObservedPaxos', anyOf(...runs))).unchecked.map(({ waiver }) => waiver);
-  const undecided = run(two).slice(0, -1);
-  expect(await waivers(undecided, undecided.slice(0, 2))).toContain('nothing-to-check');
-  expect(await waivers(undecided, run(two), undecided.slice(0, 2))).not.toContain('nothing-to-check');
-  const late: Line[] = [...run(two, 2), ['Accept', ['n-3', [2, 'p'], 'x']], ['Promise', ['n-3', [1, 'p']]]];
-  expect(await waivers(run(two), late, run(three))).toContain('vote-is-no-promise');
+it.each(protocols.slice(1))('doubts $name only if no schedule decides', async ({ name, constant, run }) => {
+  const check = (runs: (readonly Line[])[], options?: ScheduleOptions) =>
+    outcome(assertSchedules(name, anyOf(...runs), { constants: { [constant]: three }, ...options }));
+  const idle = [run(two).slice(0, 1), run(two).slice(0, 2)];
+  expect(await check(idle)).toMatch(/^inconclusive.*allow: \['nothing-to-check'\]/s);
+  expect(await check(idle, { allow: ['nothing-to-check'] })).toBe('passed');
+  expect(await check([...idle, run(two)])).toBe('passed');
+  expect(await check([run(two), ...idle])).toBe('passed');
 });
 
 it('allows a retransmission in Paxos only on request', async () => {
   const lines = protocols[0].run(three);
   const scenario = anyOf(lines, lines.toSpliced(1, 0, lines[1] as Line));
-  expect(await outcome(assertSchedules('Paxos', scenario))).toMatch(/^diverges/);
-  expect(await outcome(assertSchedules('Paxos', scenario, { repeatable: ['Phase1b'] }))).toBe('passed');
+  expect(await outcome(assertSchedules('Paxos', scenario, ofThree))).toMatch(/^diverges/);
+  expect(await outcome(assertSchedules('Paxos', scenario, { ...ofThree, repeatable: ['Phase1b'] }))).toBe(
+    'passed',
+  );
 });
 
 it('takes pairs as ballots of Paxos, and compares its values in full', async () => {
@@ -137,9 +135,9 @@ it('takes pairs as ballots of Paxos, and compares its values in full', async () 
     ['Phase2b', { a: three[0] }, { maxVal: { [three[0] as string]: voted } }],
   ];
   const right = [1, 2].map((round) => run([round, 'p'], { old: null, op: 'put' }));
-  expect(await outcome(assertSchedules('Paxos', anyOf(...right)))).toBe('passed');
+  expect(await outcome(assertSchedules('Paxos', anyOf(...right), ofThree))).toBe('passed');
   const wrong = run([1, 'p'], { op: 'put' });
-  expect(await outcome(assertSchedules('Paxos', anyOf(...right, wrong)))).toMatch(/^diverges/);
+  expect(await outcome(assertSchedules('Paxos', anyOf(...right, wrong), ofThree))).toMatch(/^diverges/);
 });
 
 it('lists a promise without a report, even if only one schedule has it', async () => {
@@ -155,6 +153,7 @@ it('lists a promise without a report, even if only one schedule has it', async (
   };
   const { unchecked } = await assertSchedules('ObservedPaxos', scenario, {
     constants: { Acceptor: ['a', 'b'] },
+    allow: ['nothing-to-check'],
   });
   expect(unchecked.map(({ name }) => name)).toContain('the reports of some promises');
 });

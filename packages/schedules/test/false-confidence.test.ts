@@ -28,7 +28,7 @@ const increments =
 it.each(['handler', 'nothing'] as const)(
   'lists the await that hides a race if perform wraps %s',
   async (wraps) => {
-    const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0, deny: ['all'] });
+    const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0 });
     expect(unchecked).toMatchObject([
       { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:21\b/) },
     ]);
@@ -111,8 +111,10 @@ it.each<[string, (charges: number) => unknown]>([
   ['assert()', (n) => assert(n === 1, 'twice')],
   ['vitest', (n) => expect(n).toBe(1)],
   ['an async matcher', (n) => expect(Promise.resolve(n)).resolves.toBe(1)],
-])('lists a failed assertion of %s that the code catches', async (_, check) => {
-  expect(await listed(payments(check, false))).toEqual(['caught-assertion']);
+])('fails on an assertion of %s that the code catches, unless that is allowed', async (_, check) => {
+  const allow = ['caught-assertion'] as const;
+  expect(await expectReplayableFailure(payments(check, false))).toContain("allow: ['caught-assertion']");
+  expect(waiversOf(await assertSchedules(payments(check, false), { allow }))).toEqual(allow);
   expect(await listed(payments(check, true))).toEqual([]);
 });
 
@@ -170,7 +172,11 @@ it('lists a task that awaits a promise which a mock has derived from spawn', asy
   ]) {
     const scenario: ScheduleScenario = ({ spawn, pause }) =>
       spawn('request', async () => void (await derive(spawn('job', () => pause('io')))));
-    expect((await assertSchedules(scenario)).unchecked.at(-1)?.reason).toContain('void spawn');
+    expect(
+      (await assertSchedules(scenario, { allow: ['no-concurrency'] })).unchecked
+        .map(({ reason }) => reason)
+        .join(),
+    ).toContain('void spawn');
   }
 });
 

@@ -38,12 +38,8 @@ it('reports a hang', async () => {
   expect(await outcome(assertSchedules(() => new Promise(() => {})))).toMatch(/^diverges: .*hang/);
 });
 
-it('lists logged steps as unchecked', async () => {
-  expect((await assertSchedules(withdrawals(5))).unchecked).toMatchObject([
-    { waiver: 'unawaited-tasks' },
-    { waiver: 'no-specification' },
-  ]);
-  expect(await outcome(assertSchedules(withdrawals(5), { deny: ['all'] }))).toMatch(/^inconclusive/);
+it('does not pass logged steps that nothing compares', async () => {
+  expect(await outcome(assertSchedules(withdrawals(5)))).toMatch(/^options.*needs a specification/);
 });
 
 it.each([

@@ -30,8 +30,19 @@ export function outcome(result: Promise<unknown>): Promise<string> {
   );
 }
 
+/** Scope has no names, so the tests tell its lines by their subjects. */
+const scopes = Object.entries({
+  'random-values': /random values/,
+  'virtual-time': /the clock|slow I\/O/,
+  'timer-bound': /later timers/,
+  'late-timers': /late timers/,
+  simulation: /^the other schedules$/,
+});
+
 export function waiversOf({ unchecked }: ScheduleReport): readonly unknown[] {
-  return unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'not-logged');
+  return unchecked.map(
+    ({ waiver, name }) => waiver ?? scopes.find(([, subject]) => subject.test(name))?.[0] ?? name,
+  );
 }
 
 export type Program = (mark: (name: string) => void, context: ScheduleContext) => unknown;

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
+import type { DoubtName } from '@synod/checklist/internal';
 import { expect, it } from 'vitest';
 import { assertSchedules, type Scenario, type ScenarioContext, type ScheduleScenario } from '../src/index.js';
-import { check, outcome, silenceWarnings, waiversOf } from './steps.js';
+import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
 
 silenceWarnings();
 
@@ -55,8 +56,9 @@ it.each<[string, ScheduleScenario]>([
     },
   ],
   ['a race that it wins', ({ spawn }) => Promise.race([spawn('a', fail), new Promise(String)]).catch(String)],
-])('a failure that is caught by %s is listed', async (_, scenario) => {
-  const { unchecked } = await assertSchedules(scenario);
+])('a failure that is caught by %s is a doubt', async (_, scenario) => {
+  expect(await outcome(assertSchedules(scenario))).toMatch(/^inconclusive.*allow: \['caught-failure'\]/s);
+  const { unchecked } = await assertSchedules(scenario, { allow: ['caught-failure'] });
   expect(unchecked).toMatchObject([{ waiver: 'caught-failure', name: expect.stringContaining('planted') }]);
 });
 
@@ -70,20 +72,39 @@ it('keeps the winner of a race', async () => {
 it('does not let an expected failure hide another', async () => {
   const scenario: ScheduleScenario = ({ spawn }) =>
     Promise.allSettled([spawn('a', fail), spawn('b', () => JSON.parse(''))]);
-  expect(waiversOf(await assertSchedules(scenario))).toEqual(['caught-failure', 'caught-failure']);
+  expect(waiversOf(await assertSchedules(scenario, { allow: ['caught-failure'] }))).toEqual([
+    'caught-failure',
+    'caught-failure',
+  ]);
 });
 
-it('lists a scenario that does not await its tasks', async () => {
-  const report = await assertSchedules(({ spawn }) => ['a', 'b'].map((name) => spawn(name, String)));
-  expect(waiversOf(report)).toEqual(['unawaited-tasks']);
-});
+it.each([TypeError, ReferenceError, RangeError])(
+  'fails on a caught $name, unless that is allowed',
+  async (Crash) => {
+    const scenario: ScheduleScenario = ({ spawn }) =>
+      Promise.allSettled([spawn('a', () => Promise.reject(new Crash('planted'))), spawn('b', String)]);
+    expect(await expectReplayableFailure(scenario)).toMatch(/task "a" failed.*allow: \['caught-failure'\]/s);
+    expect(await outcome(check(scenario, { allow: ['caught-failure'] }))).toBe('passed');
+    expect(await outcome(check(scenario, { allow: ['caught-failure'], deny: ['caught-failure'] }))).toMatch(
+      /^diverges/,
+    );
+  },
+);
 
-it('lists a scenario in which nothing can race', async () => {
-  const serial: ScheduleScenario = async ({ spawn, pause }) => {
-    for (const name of 'ab') await spawn(name, () => pause(name));
-  };
-  expect(waiversOf(await check(serial))).toEqual(['no-concurrency']);
-  expect(waiversOf(await assertSchedules(async () => undefined))).toEqual(['no-concurrency']);
+const together: ScheduleScenario = ({ spawn }) => Promise.all([spawn('a', String), spawn('b', String)]);
+
+it.each<[DoubtName, ScheduleScenario]>([
+  ['unawaited-tasks', (context) => void together(context)],
+  ['no-concurrency', async () => undefined],
+  ['no-concurrency', ({ spawn }) => spawn('a', String).then(() => spawn('b', String))],
+])('%s is inconclusive, unless it is allowed (%#)', async (doubt, scenario) => {
+  const allow = [doubt];
+  expect(await outcome(assertSchedules(scenario))).toMatch(
+    new RegExp(`^inconclusive.*allow: \\['${doubt}'`, 's'),
+  );
+  expect(waiversOf(await assertSchedules(scenario, { allow }))).toEqual(allow);
+  expect(waiversOf(await assertSchedules(together))).toEqual([]);
+  expect(waiversOf(await assertSchedules(together, { allow }))).toEqual(['unused-allowance']);
 });
 
 it('explains the hang of a task that is awaited before its partner is spawned', async () => {

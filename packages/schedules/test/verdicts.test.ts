@@ -54,6 +54,23 @@ it.each<[string, ScheduleScenario, RegExp]>([
     ({ log }) => log('Set', { n: undefined }),
     /^inconclusive: .*params\.n is undefined/s,
   ],
+  [
+    'a getter, which would match anything',
+    ({ log }) =>
+      log(
+        'Ok',
+        {},
+        {
+          x: new (class {
+            b = 0;
+            get a() {
+              return 9;
+            }
+          })(),
+        },
+      ),
+    /^inconclusive: .*x\.a is a getter/s,
+  ],
   ['NaN', ({ log }) => log('Set', { n: Number.NaN }), /^inconclusive/],
   ['a step that may violate an invariant', ({ log }) => log('Set'), /^inconclusive: .*may be violated/s],
   ['a generator, which would never run', ({ spawn }) => spawn('a', function* () {}), /^inconclusive/],
@@ -72,7 +89,7 @@ it('does not pass a scenario that logs nothing', async () => {
     );
 });
 
-it('passes only a complete search, or a random one with a waiver', async () => {
+it('passes only a complete search, or a random one that says so', async () => {
   const scenario: ScheduleScenario = ({ log, choose }) => log('Set', [choose([0, 1, 2])]);
   expect(await outcome(check(scenario, { maxSchedules: 2 }))).toMatch(/^inconclusive: .*more than 2/s);
   const { coverage } = await check(scenario, { maxSchedules: 3 });
@@ -88,9 +105,28 @@ it('lists an Idle that Next omits, and a liveness property', async () => {
     'M.cfg': 'INIT Init NEXT Next PROPERTY Live',
   });
   const report = await assertSchedules(join(dir, 'M.tla'), ({ log }) => log('A'));
-  expect(waiversOf(report)).toEqual(['finite-trace']);
-  expect(report.unchecked.map(({ name }) => name)).toContain('Idle');
+  expect(waiversOf(report)).toEqual(['Live', 'unused-action']);
 });
+
+it.each([
+  ['initial-states-only', 'P == x # 2', 'P == x # 3', 'PROPERTY P'],
+  ['dropped-parameter', 'G(u) == u = 1', 'P == TRUE', ''],
+])(
+  'doubts %s in a later schedule, unless the cfg file allows it',
+  async (doubt, faulty, correct, sections) => {
+    const search = (definition: string, line = '') => {
+      const guard = definition.startsWith('G') ? 'G(u)' : 'TRUE';
+      const dir = writeFiles({
+        'M.tla': `---- MODULE M ----\nVARIABLE x\n${definition}\nInit == x = 0\nA == x' = 1\nB == x' = 2\nNext == A \\/ \\E u \\in {1, 2} : ${guard} /\\ B\n====`,
+        'M.cfg': `INIT Init NEXT Next ${sections}\n${line}\n`,
+      });
+      return outcome(assertSchedules(join(dir, 'M.tla'), ({ log, choose }) => log(choose(['A', 'B']))));
+    };
+    expect(await search(faulty)).toMatch(new RegExp(`^inconclusive.*synod: allow ${doubt}`, 's'));
+    expect(await search(faulty, `\\* synod: allow ${doubt}`)).toBe('passed');
+    expect(await search(correct)).toBe('passed');
+  },
+);
 
 it('rejects invalid arguments', async () => {
   expect(await outcome(check(fail, { sead: 1 } as never))).toMatch(/^unknown-option/);

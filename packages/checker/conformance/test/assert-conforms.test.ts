@@ -25,7 +25,7 @@ function till(change: (paid: ReadonlySet<number>) => Record<string, TraceValue> 
     observe: () => ({
       cash: new Map([1, 0].map((i) => [i, paid.has(i) ? 0 : 1])),
       paid,
-      total: { all: BigInt(paid.size) },
+      total: { all: BigInt(paid.size), bonus: 0 },
       ...change(paid),
     }),
   };
@@ -44,7 +44,11 @@ it.each<readonly [string, Record<string, TraceValue>, string]>([
   ['a Map that lacks an entry', { cash: new Map([[0, 0]]) }, 'cash is {"#exact":{"#map":[[0,0]]}}, expected'],
   ['a Map that lacks a field', { total: new Map([['all', 2]]) }, 'total is {"#exact":{"all":2}}, expected'],
   ['an empty Map', { cash: new Map() }, 'cash is [], expected'],
-  ['a wrong bigint', { total: { all: 2n ** 64n } }, '{"#bigint":"18446744073709551616"}, expected 2'],
+  [
+    'a wrong bigint',
+    { total: { all: 2n ** 64n, bonus: 0 } },
+    '{"#bigint":"18446744073709551616"}, expected 2',
+  ],
 ])('rejects %s', async (_, wrong, message) => {
   const running = assertConforms(
     model,
@@ -60,16 +64,12 @@ it('compares a Map in full after an object with the same JSON has matched', asyn
     ...till(),
     observe: () => ({ total: calls++ === 0 ? { bonus: 0 } : new Map([['bonus', 0]]) }),
   };
-  await expect(assertConforms(model, adapter, { refusals: false })).rejects.toThrow('total is');
+  await expect(
+    assertConforms(model, adapter, { refusals: false, hiddenVariables: ['cash', 'paid', 'total.all'] }),
+  ).rejects.toThrow('total is');
 });
 
-it('warns about variables that were not compared', async () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  await assertConforms(model, { ...till(), observe: () => ({}) });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('no state was compared')]]);
-});
-
-it('warns if the implementation avoids some transitions', async () => {
+it('says if the implementation avoids some transitions', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   const coin = await modelOfText(
     String.raw`---- MODULE Coin ----
@@ -93,10 +93,7 @@ Next == Toss \/ Pick
     },
     observe: () => ({ side }),
   });
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining('not every transition was tested')],
-    [expect.stringContaining('outcomes of Toss')],
-  ]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('outcomes of Toss')]]);
 });
 
 it.each([

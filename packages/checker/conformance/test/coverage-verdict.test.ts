@@ -1,3 +1,4 @@
+import { isDoubt } from '@synod/checklist/internal';
 import { validateTrace } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -44,7 +45,7 @@ function merged(...reports: readonly object[]): CoverageReport {
 afterEach(() => void vi.restoreAllMocks());
 
 it('a report lists the checks of the model, and a merged one keeps them', () => {
-  const names = ['Natural', 'Grows', 'the steps beyond CONSTRAINT Bound'];
+  const names = ['the steps beyond CONSTRAINT Bound'];
   expect(measured().unchecked).toMatchObject(names.map((name) => ({ name, status: 'waived' })));
   expect(merged(measured(), measured()).unchecked).toEqual(measured().unchecked);
 });
@@ -57,8 +58,27 @@ it('a check that one run left undecided makes the merged run inconclusive', () =
 
 it('a report without the list still merges, and does not claim that everything was checked', () => {
   const report = merged({ ...measured(), unchecked: undefined });
-  expect(report.unchecked).toMatchObject([{ waiver: 'needs-search' }]);
+  expect(report.unchecked).toMatchObject([{ name: 'the invariants and properties', status: 'waived' }]);
   expect(concludeCoverage(model.space, report, { steps: 50 }).conclusion.verdict).toBe('passed');
+});
+
+it.each([
+  ['not-strict', 'skipped-lines', 'inconclusive'],
+  ['dropped-value', 'skipped-lines', 'inconclusive'],
+  ['dropped-parameter', 'dropped-parameter', 'inconclusive'],
+  ['unused-override', 'unused-override', 'inconclusive'],
+  ['outside-range', 'outside-range', 'passed'],
+  ['constraint', undefined, 'passed'],
+  ['not-applied', undefined, 'passed'],
+] as const)('what an earlier release waived as %s is now %s, and %s', (waiver, name, verdict) => {
+  const report = merged({
+    ...measured(),
+    unchecked: [{ kind: 'cfg', name: 'x', status: 'waived', waiver, reason: '' }],
+  });
+  expect(report.unchecked?.map((check) => check.waiver)).toEqual([name]);
+  expect(concludeCoverage(model.space, report, {}).conclusion.verdict).toBe(verdict);
+  const allow = isDoubt(name) ? [name] : [];
+  expect(concludeCoverage(model.space, report, { allow }).conclusion.verdict).toBe('passed');
 });
 
 it('a corrupt list is rejected', () => {
@@ -73,7 +93,7 @@ it('no traces are inconclusive', () => {
 it('toCover names what it did not check', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   expect([[up, up]]).toCover({ ...model, name: 'named' }, { steps: 100 });
-  expect(warn.mock.calls.join()).toMatch(/invariant Natural, property Grows.*\n.*CONSTRAINT Bound/);
+  expect(warn.mock.calls.join()).toMatch(/CONSTRAINT Bound/);
 });
 
 it.each([

@@ -54,8 +54,15 @@ function counter({
   };
 }
 
-function drive(model: Model, adapter: NativeAdapter): Promise<DriveReport> {
-  return driveBehaviours(model, adapter, generateBehaviours(model.graph(), { cover: 'steps' }).behaviours);
+const hiding = ({ isHidden }: Choices) => ({ hiddenVariables: isHidden === true ? ['n'] : [] });
+
+function drive(model: Model, adapter: NativeAdapter, options = {}): Promise<DriveReport> {
+  return driveBehaviours(
+    model,
+    adapter,
+    generateBehaviours(model.graph(), { cover: 'steps' }).behaviours,
+    options,
+  );
 }
 
 beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
@@ -69,7 +76,7 @@ describe.each(['CONSTRAINT Bound', 'ACTION_CONSTRAINT Small'])('with %s', async 
     expect(report).toMatchObject({ verdict: 'conforms', left: 0 });
     expect(report.refusals).toBe(3);
     expect(report.unchecked?.filter(({ kind }) => kind === 'transitions')).toMatchObject([
-      { name: `the steps beyond ${constraint}`, status: 'waived', waiver: 'constraint' },
+      { name: `the steps beyond ${constraint}`, status: 'waived' },
     ]);
   });
 
@@ -78,8 +85,8 @@ describe.each(['CONSTRAINT Bound', 'ACTION_CONSTRAINT Small'])('with %s', async 
     ['chooses a step beyond it', { jump: 2 }],
     ['chooses a step beyond it unobserved', { jump: 2, isHidden: true }],
   ])('a program that %s conforms', async (_, choices) => {
-    await assertConforms(model, counter(choices));
-    await assertDriven(model, counter(choices), { seed: 1, numRuns: 30 });
+    await assertConforms(model, counter(choices), hiding(choices));
+    await assertDriven(model, counter(choices), { ...hiding(choices), seed: 1, numRuns: 30 });
   });
 
   it.each<readonly [string, Choices, string]>([
@@ -88,8 +95,13 @@ describe.each(['CONSTRAINT Bound', 'ACTION_CONSTRAINT Small'])('with %s', async 
     ['rejects an enabled step', { max: 1 }, 'refused'],
     ['goes to a state that the specification rules out', { jump: 7 }, 'observation'],
   ])('a program that %s diverges', async (_, choices, kind) => {
-    expect(await drive(model, counter(choices))).toMatchObject({ verdict: 'diverges', failure: { kind } });
-    await expect(assertDriven(model, counter(choices), { seed: 1 })).rejects.toThrow('the implementation');
+    expect(await drive(model, counter(choices), hiding(choices))).toMatchObject({
+      verdict: 'diverges',
+      failure: { kind },
+    });
+    await expect(assertDriven(model, counter(choices), { ...hiding(choices), seed: 1 })).rejects.toThrow(
+      'the implementation',
+    );
   });
 
   describe('in an export without its module', () => {
@@ -105,7 +117,7 @@ describe.each(['CONSTRAINT Bound', 'ACTION_CONSTRAINT Small'])('with %s', async 
       const report = await drive(exported, counter());
       expect(report).toMatchObject({ verdict: 'conforms', refusals: 0 });
       expect(report.unchecked).toContainEqual(
-        expect.objectContaining({ name: 'the disabled steps', waiver: 'constraint' }),
+        expect.objectContaining({ name: 'the disabled steps', status: 'waived' }),
       );
     });
 

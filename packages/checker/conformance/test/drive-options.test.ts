@@ -121,7 +121,7 @@ describe.each([
   });
 
   it('sends native values on request, and reports native events', async () => {
-    await assert(lamps, lampsAdapter(), { strict: true });
+    await assert(lamps, lampsAdapter());
     const { events } = await errorOf(assert(lamps, lampsAdapter(1)));
     expect(events).toEqual([{ type: 'Light', chosen: new Set([0, 1]) }]);
   });
@@ -156,7 +156,7 @@ it('driven sends native values, and fails with events', async () => {
 
 it('sends the trace format by default', async () => {
   const step = vi.fn<NativeAdapter['step']>(() => true);
-  await assertConforms(lamps, { reset() {}, step, observe: () => ({}) });
+  await assertConforms(lamps, { reset() {}, step, observe: () => ({}) }, { hiddenVariables: ['lit'] });
   expect(step).toHaveBeenCalledWith('Light', { chosen: { '#set': [0] } }, expect.anything());
 });
 
@@ -174,16 +174,16 @@ async function unchecked(model: Model, adapter: NativeAdapter, options = {}): Pr
   const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
   const report = await driveBehaviours(model, adapter, behaviours, options);
   expect(report).toMatchObject({ verdict: 'conforms', warnings: [] });
-  return (report.unchecked ?? []).map(({ name, waiver }) => `${name}: ${waiver}`);
+  return (report.unchecked ?? []).map(({ name, waiver }) => `${name}: ${waiver ?? 'scope'}`);
 }
 
 describe('hiddenVariables', () => {
-  const options = { strict: true, hiddenVariables: ['seen', 'last'] };
+  const options = { hiddenVariables: ['seen', 'last'] };
 
-  it('lists the variables, which a strict test does not require', async () => {
+  it('lists the variables, and does not require them', async () => {
     expect(await unchecked(history, dial(), options)).toEqual([
-      'the value of seen: hidden-by-option',
-      'the value of last: hidden-by-option',
+      'the value of seen: scope',
+      'the value of last: scope',
     ]);
     await assertConforms(history, dial(), options);
     expect(vi.mocked(console.warn).mock.calls).toEqual([
@@ -206,19 +206,9 @@ describe('hiddenVariables', () => {
   });
 
   it('is suggested for a variable that is never reported', async () => {
-    const { message } = await errorOf(
-      assertConforms(history, dial(), { strict: true, hiddenVariables: ['last'] }),
-    );
-    expect(message).toContain("hiddenVariables: ['seen', 'last']");
+    const { message } = await errorOf(assertConforms(history, dial(), { hiddenVariables: ['last'] }));
+    expect(message).toContain("add 'seen' to hiddenVariables");
     expect(message).not.toContain('last is missing');
-  });
-
-  it('is not suggested for a variable that gets lost', async () => {
-    let calls = 0;
-    const adapter = { ...dial(), observe: () => (calls++ === 0 ? { n: 0 } : {}) };
-    const { message } = await errorOf(assertConforms(history, adapter, options));
-    expect(message).toContain('n is missing');
-    expect(message).not.toContain('hiddenVariables');
   });
 
   it('rejects an unknown name', async () => {
@@ -253,12 +243,10 @@ Next == Turn \/ LockOut
     expect(cause).toMatchObject({ code: 'inconclusive' });
   });
 
-  it('is listed once if the adapter does not know it', async () => {
+  it('fails if the adapter throws for it', async () => {
     const adapter = vault(() => {
       throw new Error('unknown action');
     });
-    expect(await unchecked(model, adapter)).toEqual([
-      'the steps of LockOut that no state enables: no-transition',
-    ]);
+    expect((await errorOf(assertConforms(model, adapter))).code).toBe('diverges');
   });
 });

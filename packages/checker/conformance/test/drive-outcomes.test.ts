@@ -40,12 +40,18 @@ describe.each([true, false])('with snapshot: %s', (snapshot) => {
   });
 
   it('lists nothing once the adapter steers', async () => {
-    await expect(assertConforms(model, invoice(), { snapshot, deny: ['all'] })).resolves.toBeUndefined();
+    const warn = vi.spyOn(console, 'warn');
+    await assertConforms(model, invoice(), { snapshot });
+    expect(warn).not.toHaveBeenCalled();
   });
 
   it('does not blame the program for outcomes that are not observed', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-    await assertConforms(model, { ...invoice(), observe: () => ({}) }, { snapshot });
+    await assertConforms(
+      model,
+      { ...invoice(), observe: () => ({}) },
+      { snapshot, hiddenVariables: ['status'] },
+    );
     expect(warn.mock.calls.join()).not.toContain('never seen');
   });
 });

@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runInNewContext } from 'node:vm';
 import {
   assertConforms,
   driveBehaviours,
@@ -150,24 +149,12 @@ it('lists a range that cannot be enumerated', async () => {
   expect(await untestedSteps(model)).toEqual([expect.stringMatching(/of Remove .*`Nat` is infinite/)]);
 });
 
-it('lists an error for a never-enabled step, which only a strict test fails', async () => {
+it('fails on an error for a never-enabled step', async () => {
   const adapter = docs((user) => {
     if (isAdmin(user)) return true;
     throw new Error('unknown user');
   });
-  expect(await untestedSteps(compiled, adapter)).toEqual([
-    expect.stringContaining('threw instead of rejecting Delete(guest)'),
-  ]);
-  await expect(assertConforms(compiled, adapter, { strict: true })).rejects.toThrow('unknown user');
-});
-
-it('requests the other forbidden steps after such an error', async () => {
-  const model = await modelOfText(text, config.replace('guest', 'ghost, guest'));
-  const adapter = docs((user) => {
-    if (user === 'ghost') throw new Error('unknown user');
-    return true;
-  });
-  await expect(assertConforms(model, adapter)).rejects.toThrow('accepted Delete(guest)');
+  await expect(assertConforms(compiled, adapter)).rejects.toThrow('unknown user');
 });
 
 const withoutPurge = await modelOfText(
@@ -181,70 +168,11 @@ it('does not blame the generated types for a missing guard', async () => {
   );
 });
 
-describe('an action that the generated types omit', () => {
-  /** The driver reads the source of `step`, so it is given as text, which no compiler rewrites. */
-  function adapterOf(body: string, mayDelete = isAdmin): NativeAdapter {
-    const adapter = docs(mayDelete);
-    const branch = (action: string) => (u: string) => adapter.step(action, { u }, undefined);
-    const scope = {
-      create: branch('Create'),
-      remove: branch('Delete'),
-      purge: branch('Delete'),
-      forbidden: 'Purge',
-    };
-    return {
-      ...adapter,
-      step: runInNewContext(`(action, { u }) => { ${body} }`, scope) as NativeAdapter['step'],
-    };
-  }
-  const first = "if (action === 'Create') return create(u);";
-  const both = `${first} if (action === 'Delete') return remove(u);`;
-  const cases = "case 'Create': return create(u); case 'Delete': { return remove(u); }";
-
-  it.each([
-    `${first} action; /* The last action. */ return remove(u);`,
-    "return action === 'Delete' ? remove(u) : create(u);",
-    "switch (action) { case 'Create': return create(u); default: return remove(u); }",
-    `switch (action) { ${cases} }`,
-    `switch (action) { ${cases} default: action; }`,
-    `switch (action) { ${cases} default: break; }`,
-    "if (action !== 'Create') return remove(u); return create(u);",
-    `if (!u) throw new Error('action without a user'); ${first} return remove(u);`,
-    both,
-    `${both} return true;`,
-  ])('is listed if it has no branch: %s', async (body) => {
-    const adapter = adapterOf(body);
-    expect(await untestedSteps(withoutPurge, adapter)).toEqual([
-      expect.stringContaining('no branch for Purge'),
-    ]);
-    await assertDriven(withoutPurge, adapter, { seed: 1, numRuns: 5 });
-    await expect(assertConforms(withoutPurge, adapter, { strict: true })).rejects.toThrow(
-      'must return false',
-    );
-    await expect(assertConforms(withoutPurge, adapterOf(body, anyone))).rejects.toThrow(
-      'accepted Delete(guest)',
-    );
-  });
-
-  it.each([
-    `${both} return purge(u);`,
-    `${both} if (action !== 'Delete') return purge(u);`,
-    `${both} else { return purge(u); }`,
-    `${both} if (purge(u) === false && u === 'guest') return false;`,
-    `${first} return action === 'Purge' ? purge(u) : remove(u);`,
-    `${first} return action === forbidden ? purge(u) : remove(u);`,
-    `${first} return action !== 'Delete' ? purge(u) : remove(u);`,
-    `${first} return ({ Purge: purge }[action] ?? remove)(u);`,
-    `${first} switch (action) { case forbidden: return purge(u); default: return remove(u); }`,
-    `switch (action) { ${cases} default: return purge(u); }`,
-    `switch (action) { ${cases} } return purge(u);`,
-  ])('fails if it is implemented, unless it is guarded: %s', async (body) => {
-    await expect(assertConforms(withoutPurge, adapterOf(body))).rejects.toThrow(
-      /accepted Purge.*must return false/,
-    );
-    const guarded = body.replace('purge', '(() => false)').replace(" && u === 'guest'", '');
-    expect(await untestedSteps(withoutPurge, adapterOf(guarded))).toEqual([
-      'the effect of Purge: no state enables it',
-    ]);
-  });
+it('requires a rejection of an action that the generated types omit', async () => {
+  await expect(assertConforms(withoutPurge, docs(isAdmin))).rejects.toThrow(
+    /accepted Purge.*must return false/,
+  );
+  const inner = docs(isAdmin);
+  const guarded: NativeAdapter = { ...inner, step: (...call) => call[0] !== 'Purge' && inner.step(...call) };
+  expect(await untestedSteps(withoutPurge, guarded)).toEqual(['the effect of Purge: no state enables it']);
 });

@@ -83,12 +83,12 @@ function pool(returned: number): SnapshotAdapter {
 }
 
 it('finds a bug that taking each transition once misses, with a shortest list of events', async () => {
-  await assertConforms(login, pool(0), { strict: true, snapshot: false });
-  const error = await errorOf(assertSearched(login, pool(0), { strict: true }));
+  await assertConforms(login, pool(0), { snapshot: false });
+  const error = await errorOf(assertSearched(login, pool(0)));
   expect(error.code).toBe('diverges');
   expect(typesOf(error)).toBe('Connect Disconnect Connect Disconnect Connect');
   expect(error.message).toMatch(/\nbehaviour: Connect, Disconnect, Connect, Disconnect, Connect$/);
-  await assertSearched(login, pool(1), { strict: true, deny: ['all'] });
+  await assertSearched(login, pool(1), { deny: ['suspicious'] });
 });
 
 it('follows and reports rejected requests that change hidden state', async () => {
@@ -105,7 +105,7 @@ it('follows and reports rejected requests that change hidden state', async () =>
   expect(error.message).toMatch(
     /includes rejected steps[^]*behaviour: Disconnect, Disconnect, Disconnect, Connect$/,
   );
-  await assertSearched(login, counting(4), { deny: ['all'] });
+  await assertSearched(login, counting(4), { deny: ['suspicious'] });
   await assertSearched(login, counting(3), { refusals: false });
 });
 
@@ -229,7 +229,7 @@ describe('the limit', () => {
       (service) => service.n < 100 && ++service.n > 0,
       'n',
     );
-    await assertSearched(model, adapter, { deny: ['all'] });
+    await assertSearched(model, adapter, { deny: ['suspicious'] });
   });
 
   it('is set by maxStates', async () => {
@@ -273,16 +273,16 @@ Next == Toss \/ Claim \/ Lift`,
   }
 
   it('requests each target', async () => {
-    await assertSearched(coin, tosser(undefined, 2, 'side', 'isDown'), { strict: true, deny: ['all'] });
+    await assertSearched(coin, tosser(undefined, 2, 'side', 'isDown'), { deny: ['suspicious'] });
   });
 
   it('lists the transitions that the program avoids', async () => {
-    const running = assertSearched(coin, tosser('heads', 2, 'side', 'isDown'), { deny: ['nondeterminism'] });
-    await expect(running).rejects.toThrow('the transitions that were not covered');
+    await assertSearched(coin, tosser('heads', 2, 'side', 'isDown'));
+    expect(warnings()).toContain('the transitions that were not covered');
   });
 
   it('continues after a rejection that only some of the possible states explain', async () => {
-    const options = { strict: true, hiddenVariables: ['side'] };
+    const options = { hiddenVariables: ['side'] };
     await assertSearched(coin, tosser('heads', 2, 'isDown'), options);
     const error = await errorOf(assertSearched(coin, tosser('heads', 1, 'isDown'), options));
     expect(typesOf(error)).toBe('Toss Claim Claim Lift');
@@ -303,13 +303,14 @@ Small == n < 3`;
 
   it('tells apart model states that have the same snapshot and observation', async () => {
     const model = await modelOf('Count', text('n = 0'));
+    const options = { hiddenVariables: ['n'] };
     const blind = (max: number): SnapshotAdapter => ({
       ...counter(max),
       observe: () => ({}),
       snapshot: () => 0,
     });
-    await assertSearched(model, blind(4));
-    expect((await errorOf(assertSearched(model, blind(5)))).events).toHaveLength(5);
+    await assertSearched(model, blind(4), options);
+    expect((await errorOf(assertSearched(model, blind(5), options))).events).toHaveLength(5);
   });
 
   it('stops at a constraint', async () => {
@@ -320,14 +321,14 @@ Small == n < 3`;
 
   it('starts from every initial state', async () => {
     const model = await modelOf('Count', text(String.raw`n \in {0, 7}`));
-    await assertSearched(model, counter(4), { deny: ['all'] });
+    await assertSearched(model, counter(4), { deny: ['suspicious'] });
     const inner = counter(4);
     const error = await errorOf(assertSearched(model, { ...inner, reset: () => inner.reset({ n: 0 }) }));
     expect(error).toMatchObject({ code: 'diverges', events: [] });
   });
 });
 
-it('lists an error for a step that no state enables, unless the test is strict', async () => {
+it('fails on an error for a step that no state enables', async () => {
   const model = await modelOf(
     'Banned',
     loginText.replace('Next ==', "Ban == 1 = 2 /\\ online' = FALSE\nNext == Ban \\/"),
@@ -336,16 +337,14 @@ it('lists an error for a step that no state enables, unless the test is strict',
     if (action === 'Ban') throw new Error('unknown action');
     return true;
   });
-  await assertSearched(model, adapter);
-  expect(warnings()).toContain('threw instead of rejecting Ban');
-  await expect(assertSearched(model, adapter, { strict: true })).rejects.toThrow('unknown action');
+  await expect(assertSearched(model, adapter)).rejects.toThrow('unknown action');
 });
 
 it('does not call a method that is merely named snapshot', async () => {
   const snapshot = vi.fn<() => void>();
   await assertConforms(login, { ...pool(1), snapshot }, { snapshot: false });
   expect(warnings()).toBe('');
-  await assertConforms(login, { ...pool(1), snapshot }, { deny: ['all'] });
+  await assertConforms(login, { ...pool(1), snapshot }, { deny: ['suspicious'] });
   expect(warnings()).toContain('{ snapshot: true }');
   expect(snapshot).not.toHaveBeenCalled();
   const faulty = { ...session(Object, () => false), snapshot };

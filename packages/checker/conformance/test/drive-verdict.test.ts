@@ -6,9 +6,10 @@ import {
   type NativeAdapter,
 } from '@synod/model-testing/internal';
 import { InputError } from '@synod/tla';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import * as fc from 'fast-check';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { modelOfText } from '../../trace-validation/test/text-model.js';
-import { assertDriven } from '../src/fast-check/assert-driven.js';
+import { assertDriven, driven } from '../src/fast-check/assert-driven.js';
 
 const text = String.raw`---- MODULE Stairs ----
 EXTENDS Integers
@@ -17,11 +18,11 @@ Init == n = 0
 Up == n < 3 /\ n' = n + 1
 Fly == n > 9 /\ n' = 0
 Next == Up \/ Fly
-Low == n < 2
-Still == [][n' = n]_n
+Low == n < 4
+Rises == [][n' > n]_n
 Done == FALSE
 ====`;
-const model = await modelOfText(text, 'INIT Init NEXT Next INVARIANT Low PROPERTY Still POSTCONDITION Done');
+const model = await modelOfText(text, 'INIT Init NEXT Next INVARIANT Low PROPERTY Rises POSTCONDITION Done');
 const all = generateBehaviours(model.graph(), { cover: 'steps' }).behaviours;
 
 function stairs(top = 3): NativeAdapter {
@@ -41,28 +42,25 @@ async function unchecked(
   options: DriveOptions = {},
 ): Promise<string[]> {
   const report = await driveBehaviours(model, adapter, behaviours, options);
-  return (report.unchecked ?? []).map(({ name, waiver }) => `${name}: ${waiver}`);
+  return (report.unchecked ?? []).map(({ name, waiver }) => `${name}: ${waiver ?? 'scope'}`);
 }
 
 beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
 afterEach(() => void vi.restoreAllMocks());
 
-const always = ['Low', 'Still', 'Done'].map((name) => `${name}: needs-search`);
-
 it('lists the checks of the cfg file', async () => {
-  expect(await unchecked(stairs())).toEqual([...always, 'the effect of Fly: uncompared-action']);
+  expect(await unchecked(stairs())).toEqual(['Done: scope', 'the effect of Fly: uncompared-action']);
 });
 
-it('lists what the behaviours, the options and the adapter leave out', async () => {
+it('lists what the behaviours and the options leave out', async () => {
   const short = generateBehaviours(model.graph(), { cover: 'steps', maxLength: 1 }).behaviours;
   expect(await unchecked(stairs(), short)).toEqual(
     expect.arrayContaining([
-      'the transitions that were not covered: option',
-      'the disabled steps of some states: option',
+      'the transitions that were not covered: scope',
+      'the disabled steps of some states: scope',
     ]),
   );
-  expect(await unchecked(stairs(), all, { refusals: false })).toContain('the disabled steps: option');
-  expect(await unchecked({ ...stairs(), observe: () => ({}) })).toContain('the value of n: unobserved');
+  expect(await unchecked(stairs(), all, { refusals: false })).toContain('the disabled steps: scope');
 });
 
 it.each([assertConforms, assertDriven])('$name names what it did not check, once', async (assertion) => {
@@ -70,14 +68,14 @@ it.each([assertConforms, assertDriven])('$name names what it did not check, once
   await assertion(named, stairs());
   await assertion(named, stairs());
   const lines = vi.mocked(console.warn).mock.calls.flat().join('\n').split('\n');
-  expect(lines.filter((line) => line.includes('invariant Low, property Still'))).toHaveLength(1);
+  expect(lines.filter((line) => line.includes('postcondition Done'))).toHaveLength(1);
 });
 
 it.each([assertConforms, assertDriven])(
-  '$name is inconclusive only under a denied waiver',
+  '$name is inconclusive only under a denied warning',
   async (assertion) => {
-    await assertion(model, stairs(), { deny: ['vacuous'] });
-    await expect(assertion(model, stairs(), { deny: ['needs-search'] })).rejects.toMatchObject({
+    await assertion(model, stairs(), { deny: ['outside-range'] });
+    await expect(assertion(model, stairs(), { deny: ['suspicious'] })).rejects.toMatchObject({
       code: 'inconclusive',
     });
   },
@@ -90,7 +88,47 @@ it('is inconclusive without a step', async () => {
     expect.objectContaining({ name: 'the transitions that were not covered' }),
   );
   await expect(assertDriven(model, stairs(), { numRuns: 0 })).rejects.toMatchObject(inconclusive);
+  for (const options of [{ numRuns: 0 }, { maxLength: 0 }])
+    expect(() => driven(model, stairs(), options)).toThrow('no step');
   await expect(assertDriven(model, stairs(), { maxLength: 0 })).rejects.toMatchObject(inconclusive);
+});
+
+/** Like `interruptAfterTimeLimit`, which uses a timer that cannot be faked. */
+function interruptOnRun<T>(last: number): fc.Plugin<T> {
+  let runs = 0;
+  return () => ({
+    decorateRun: (run) => (value, context) => {
+      const result = run(value, context);
+      return ++runs < last ? result : new fc.PreconditionFailure(true);
+    },
+  });
+}
+
+it.each([
+  ['hangs', undefined, { code: 'inconclusive' }],
+  ['then diverges', true, { code: 'diverges' }],
+  ['then conforms', false, undefined],
+])('waits for a run that fast-check interrupts, and that %s', async (_, accepts, expected) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const inner = stairs();
+  let resets = 0;
+  const adapter: NativeAdapter = {
+    ...inner,
+    reset(initial) {
+      resets += 1;
+      return inner.reset(initial);
+    },
+    step(...call) {
+      if (resets < 3 || call[0] !== 'Fly') return inner.step(...call);
+      return new Promise((resolve) => accepts !== undefined && setTimeout(resolve, 8000, accepts));
+    },
+  };
+  const result = assertDriven(model, adapter, { seed: 1, minLength: 2, plugins: [interruptOnRun(3)] }).catch(
+    (error: unknown) => error,
+  );
+  await vi.runAllTimersAsync();
+  expect(await result).toEqual(expected && expect.objectContaining(expected));
 });
 
 it('accepts a regression example without steps', async () => {

@@ -45,6 +45,7 @@ export class Safety {
   }
 
   start(initial: readonly number[]): Visit {
+    if (this.#evaluator.isEmpty) return { states: [] };
     const { originalOf } = this.#space;
     const states = originalOf ? this.#space.initial.filter((s) => initial.includes(originalOf(s))) : initial;
     return this.#visit(
@@ -55,11 +56,10 @@ export class Safety {
 
   /** Follows the steps with a label into the given states of the model. */
   after({ states }: Visit, label: Label, targets: readonly number[]): Visit {
-    if (this.#evaluator.isEmpty) return { states: [] };
     const stepsOf = stepLookup(this.#space);
-    const isTarget = Set.prototype.has.bind(new Set(targets));
+    const wanted = new Set(targets);
     const steps = states.flatMap((from) =>
-      stepsOf(from, label).flatMap(({ to }) => (isTarget(this.#originalOf(to)) ? { from, to } : [])),
+      stepsOf(from, label).flatMap(({ to }) => (wanted.has(this.#originalOf(to)) ? { from, to } : [])),
     );
     return this.#visit(
       [...new Set(steps.map(({ to }) => to))],

@@ -88,13 +88,11 @@ describe('coverage', () => {
     let checks = 0;
     const complete = count(() => ++checks < 0);
     expect(complete.traces).toMatchObject([{ exact: true }]);
-    for (const last of [1, checks - 1]) {
-      checks = 0;
-      const timedOut = count(() => ++checks >= last);
-      expect(timedOut.traces).toMatchObject([{ exact: false, steps: 0 }]);
-      expect(timedOut.warnings).toEqual([
-        expect.stringContaining('timed out before all matching behaviours'),
-      ]);
-    }
+    const last = checks - 1;
+    checks = 0;
+    const timedOut = count(() => ++checks >= last);
+    expect(timedOut.traces).toMatchObject([{ exact: false, steps: 0 }]);
+    expect(timedOut.warnings).toEqual([expect.stringContaining('timed out before all matching behaviours')]);
+    expect(count(() => true).traces).toMatchObject([{ verdict: 'could not tell' }]);
   });
 });

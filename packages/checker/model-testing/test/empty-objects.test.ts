@@ -12,7 +12,7 @@ describe.each([
 ])('{} with the engine %s', (_, target) => {
   it.each(emptyObjectCases)('$title', ({ header, events, verdict, warning }) => {
     const trace = traceOfLines({ trace: 1, spec: 'Shelf', ...header }, events);
-    const report = reportTrace(trace, target, ['run']);
+    const report = reportTrace(trace, target, ['run'], { allow: ['skipped-lines', 'no-steps'] });
     expect(report.verdict).toBe(verdict);
     expect(report.warnings.map((text) => text.split(': {} is a wildcard')[0])).toEqual(
       warning ? [warning] : [],
@@ -53,8 +53,8 @@ describe('{} from an adapter', () => {
     expect((await drive({ stock: { tags: {} } })).verdict).toBe('diverges');
   });
 
-  it('is reported if it matches a non-empty function', async () => {
-    const { warnings } = await drive({ stock: {}, items: {}, queue: {}, last: {} });
-    expect(warnings).toEqual([expect.stringMatching(/^observe\(\)\.stock: \{\} is a wildcard/)]);
+  it('is incomplete if it matches a non-empty function', async () => {
+    const { failure } = await drive({ stock: {}, items: {}, queue: {}, last: {} });
+    expect(failure?.message).toContain('stock is missing or incomplete');
   });
 });

@@ -90,27 +90,38 @@ describe('the checks that a model supplies', () => {
   });
 
   it.each([
-    ['a deadlock', '', '', {}, { kind: 'deadlock', waiver: 'not-enforced' }],
-    [
-      'a postcondition',
-      'P == FALSE',
-      `POSTCONDITION P ${noDeadlock}`,
-      {},
-      { name: 'P', waiver: 'needs-search' },
-    ],
-    [
-      'an excluded property',
-      'P == <>(n = 9)',
-      `PROPERTY P ${noDeadlock}`,
-      { except: ['P'] },
-      { name: 'P', waiver: 'option' },
-    ],
+    ['a deadlock', '', '', {}, { kind: 'deadlock' }],
+    ['a postcondition', 'P == FALSE', `POSTCONDITION P ${noDeadlock}`, {}, { name: 'P' }],
+    ['an excluded property', 'P == <>(n = 9)', `PROPERTY P ${noDeadlock}`, { except: ['P'] }, { name: 'P' }],
   ])('%s is waived, and is listed', async (_, definitions, sections, options, waived) => {
     expect(await check(definitions, sections, options)).toMatchObject({
       verdict: 'conforms',
       text: expect.stringContaining('\nnot checked: '),
       unchecked: [waived],
     });
+  });
+
+  it('a deadlock diverges if the cfg file asks for that check', async () => {
+    expect(await check('', 'CHECK_DEADLOCK TRUE')).toMatchObject({
+      verdict: 'diverges',
+      text: expect.stringContaining('deadlock'),
+    });
+  });
+
+  it('a state predicate that becomes false is a doubt, unless that is allowed', async () => {
+    const [doubt, faulty, correct] = ['initial-states-only', 'P == n = 0', 'P == n >= 0'] as const;
+    const cfg = `PROPERTY P ${noDeadlock}`;
+    const line = `\\* synod: allow ${doubt} P`;
+    expect(await check(faulty, cfg)).toMatchObject({
+      verdict: 'could not tell',
+      text: expect.stringContaining(line),
+    });
+    expect((await check(faulty, `${cfg}\n${line}\n`)).verdict).toBe('conforms');
+    expect((await check(faulty, cfg, { allow: [doubt] })).verdict).toBe('conforms');
+    expect(await check(correct, cfg)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+    expect((await check(correct, cfg, { allow: [doubt] })).unchecked).toMatchObject([
+      { waiver: 'unused-allowance' },
+    ]);
   });
 
   it('a step that a constraint excludes is no deadlock', async () => {
@@ -127,14 +138,14 @@ describe('a comparison with an export', () => {
   }
 
   it.each([
-    ['TLC verified', ['Ends'], 'conforms', { waiver: 'left-to-tlc' }],
+    ['TLC verified', ['Ends'], 'conforms', undefined],
     ['the manifest omits', [], 'could not tell', { status: 'undecided' }],
-    ['TLC was not asked to check', undefined, 'conforms', { waiver: 'needs-search' }],
+    ['TLC was not asked to check', undefined, 'conforms', { status: 'waived' }],
   ])('names a liveness property that %s', async (_, verified, verdict, outcome) => {
     const file = write('Ends == <>(n = 3)', `PROPERTY Ends ${noDeadlock}`);
     expect(await checkTranscription(Count, file, { tlc: await exportOf(file, verified) })).toMatchObject({
       verdict,
-      unchecked: [{ name: 'Ends', ...outcome }],
+      unchecked: outcome === undefined ? [] : [{ name: 'Ends', ...outcome }],
     });
   });
 
@@ -151,7 +162,7 @@ describe('a comparison with an export', () => {
       'lists an operator that neither the module nor the export has',
       '',
       'conforms',
-      /not checked: operator Small/,
+      /warning not-in-module: operator Small/,
     ],
     [
       'rejects an export that lacks an operator of the module',

@@ -149,7 +149,7 @@ describe('checkTranscription checks a refinement against the instantiated module
 it.each([
   ['0', ['no-abstract-step']],
   ['n', []],
-])('the refinement mapping n <- %s has the waivers %j', async (mapping, expected) => {
+])('the refinement mapping n <- %s has the doubts %j', async (mapping, expected) => {
   const file = fast(`S == INSTANCE Slow WITH n <- ${mapping}`, { Slow: adds(2) });
   const code = counter('Fast', S);
   const refinements = code.refinements.map((refinement) =>
@@ -162,8 +162,13 @@ it.each([
   };
   const { conclusion } = await checkEquivalence(file, program, { refines: ['S'] });
   const unchecked = expected.map((waiver) => ({ name: 'S', waiver }));
-  expect(transcribed).toMatchObject({ verdict: 'conforms', unchecked });
-  expect(conclusion).toMatchObject({ verdict: 'passed', unchecked });
+  expect(transcribed).toMatchObject({ verdict: mapping === 'n' ? 'conforms' : 'could not tell', unchecked });
+  expect(conclusion).toMatchObject({ verdict: mapping === 'n' ? 'passed' : 'inconclusive', unchecked });
+  const allow = ['no-abstract-step'] as const;
+  expect((await checkTranscription({ ...code, refinements }, file, { allow })).verdict).toBe('conforms');
+  expect((await checkEquivalence(file, program, { refines: ['S'], allow })).conclusion.verdict).toBe(
+    'passed',
+  );
 });
 
 describe('a required refinement', () => {

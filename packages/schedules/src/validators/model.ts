@@ -41,6 +41,8 @@ export class ModelValidator implements Validator {
   readonly #actions = new Set<string | undefined>();
   /** What the full reports on conforming runs leave unchecked. */
   #unchecked: readonly Unchecked[] | undefined;
+  /** Whether a run that the shared search accepts needs no full report. */
+  #isSharedEnough = false;
   readonly #model: Model;
   readonly #positions = new Map<string, Position>();
   #start: Position;
@@ -59,14 +61,14 @@ export class ModelValidator implements Validator {
 
   check(events: readonly LoggedEvent[]): TraceReport | undefined {
     if (events.length === 0) return undefined;
-    // The shared search also shares its TLCSet registers.
-    if (this.#isClean(events) && this.#unchecked !== undefined && !isolatesRuns(this.#model))
-      return undefined;
+    if (this.#isClean(events) && this.#isSharedEnough) return undefined;
     const trace = traceOf(this.table.header, events);
     const report = reportInMemory(trace, { model: this.#model, files: ['the schedule'], options: {} });
     if (report.verdict !== 'conforms') return report;
     for (const { parsed } of events) this.#actions.add(parsed.action);
     this.#unchecked = mergeUnchecked(this.#unchecked, report.unchecked ?? []);
+    // The shared search also shares its TLCSet registers, and evaluates a state predicate only at the start.
+    this.#isSharedEnough = !isolatesRuns(this.#model) && !hasStatePredicate(this.#space);
     return undefined;
   }
 
@@ -153,6 +155,11 @@ export class ModelValidator implements Validator {
     from.next.set(event, to);
     return to;
   }
+}
+
+function hasStatePredicate({ checks, properties }: ExtendedSpace): boolean {
+  if ((checks?.config?.properties ?? []).length === 0) return false;
+  return properties?.().some(({ remainder }) => remainder?.waiver === 'initial-states-only') === true;
 }
 
 /** Whether some module defines `Idle`, even if Next does not use it. */

@@ -151,7 +151,7 @@ describe('toCover', () => {
       'shortest behaviour to an uncovered transition of each action:',
       '  Add(2)',
       '',
-      expect.stringContaining('not checked: invariant Small, property L!Spec'),
+      expect.stringContaining('not checked: property L!Spec'),
     ]);
     expect(failure(() => expect(all).not.toCover(model, { steps: 95 }))).toMatch(
       /^the 3 traces cover Counter in TypeScript\n\nactions: 1 of 1/,
@@ -161,9 +161,9 @@ describe('toCover', () => {
   it('names actions that were never taken', async () => {
     const withoutTransitions = { model: counter({ start: [4] }), constants: { ...constants, Max: 4 } };
     const stuck = await openSpecification(withoutTransitions);
-    expect(failure(() => expect([[{ state: { n: 4 } }]]).toCover(stuck, { actions: 100 }))).toMatch(
-      /actions: the graph has none/,
-    );
+    expect(
+      failure(() => expect([[{ state: { n: 4 } }]]).toCover(stuck, { actions: 100, allow: ['no-steps'] })),
+    ).toMatch(/actions: the graph has none/);
     expect(failure(() => expect([[{ state: { n: 0 } }]]).toCover(model, { actions: 1 }))).toMatch(
       /actions not definitely covered: Add\n/,
     );

@@ -24,8 +24,11 @@ const choice = String.raw`\E m \in Modes : SetMode(m)`;
 const full = ['Configure(u, m)'];
 
 async function listed(file: string, program = anyone, events?: readonly string[]) {
-  const { unchecked } = await assertEquivalent(file, program, { events });
-  return unchecked.map(({ waiver, name, reason }) => `${waiver}: ${name}: ${reason}`).join('\n');
+  const { unchecked } = await assertEquivalent(file, program, { events, allow: ['dropped-parameter'] });
+  return unchecked
+    .filter(({ waiver }) => waiver !== 'unused-allowance')
+    .map(({ waiver, name, reason }) => `${waiver}: ${name}: ${reason}`)
+    .join('\n');
 }
 
 describe('a guard on a dropped parameter is listed, with an option that checks it', () => {
@@ -69,6 +72,7 @@ Next == \E m \in Modes : Configure(m)`,
     ],
   ])('%s', async (_, actions, remedy, events) => {
     const file = moduleWith(actions);
+    expect(await outcome(assertEquivalent(file, anyone, { events }))).toMatch(/^inconclusive/);
     const lines = await listed(file, anyone, events);
     expect(lines).toContain('dropped-parameter: the guard');
     expect(lines).toContain(`--events '${remedy.join(', ')}'`);

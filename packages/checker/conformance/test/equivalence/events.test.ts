@@ -35,7 +35,7 @@ Next == Assign`);
     const file = desk(String.raw`Assign == \E agent \in online : Give(agent)`);
     expect(await check(file, (agent) => (agent === 'x' ? agent : undefined))).toBe('passed');
     expect(console.warn).toHaveBeenCalledWith(
-      expect.stringContaining('not checked: the event Assign with agent in {"y"}'),
+      expect.stringContaining('warning outside-range: the event Assign with agent in {"y"}'),
     );
   });
 

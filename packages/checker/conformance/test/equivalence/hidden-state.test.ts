@@ -113,7 +113,9 @@ Next == Pop \/ \E i \in 1..2 : Add(i)`);
     );
   expect((await check((s) => [...s].toSorted((a, b) => a - b))).unchecked).toEqual([]);
   expect(await outcome(check((s) => [...s]))).toContain('Pop leads to the wrong state');
-  expect((await check((s) => [...s], 1)).unchecked).toMatchObject([{ waiver: 'state-variants' }]);
+  expect((await check((s) => [...s], 1)).unchecked).toMatchObject([
+    { name: 'the other variants of the states' },
+  ]);
 });
 
 describe('a search that does not end', () => {

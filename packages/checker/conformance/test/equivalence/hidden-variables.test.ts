@@ -5,7 +5,7 @@ import { outcome, writeModule } from './module.js';
 type Event = { readonly type: string; readonly id?: number };
 
 const listed = ({ unchecked }: Awaited<ReturnType<typeof assertEquivalent>>): readonly string[] =>
-  unchecked.map(({ waiver, name }) => `${waiver}: ${name}`);
+  unchecked.map(({ name }) => name);
 
 describe('a history variable', () => {
   const outbox = String.raw`VARIABLES status, deliveries
@@ -31,7 +31,7 @@ Never == deliveries = 0`;
       options,
     );
     expect(report).toMatchObject({ states: 3, programStates: 3, invariants: ['AtMostOnce'] });
-    expect(listed(report)).toEqual(['hidden-by-option: the variable deliveries']);
+    expect(listed(report)).toEqual(['the variable deliveries']);
   });
 
   it('is suggested as an option if the view lacks it', async () => {
@@ -93,10 +93,7 @@ Short == Len(log) <= 3`,
         },
         { hiddenVariables: ['log'], mode, timeoutMs: 60_000 },
       );
-    expect(listed(await check(-1))).toEqual([
-      'hidden-by-option: the variable log',
-      'constraint: the steps beyond CONSTRAINT Short',
-    ]);
+    expect(listed(await check(-1))).toEqual(['the variable log', 'the steps beyond CONSTRAINT Short']);
     expect(await outcome(check(2))).toMatch(/^diverges/);
   });
 });
@@ -126,7 +123,7 @@ Next == \E id \in 1..2 : Add(id) \/ Delete(id)`;
     );
 
   it('may be private data of the program', async () => {
-    expect(listed(await check(true))).toEqual(['hidden-by-option: the variable deleted']);
+    expect(listed(await check(true))).toEqual(['the variable deleted']);
   });
 
   it('changes even if the program does not', async () => {
@@ -159,7 +156,7 @@ Next == Show \/ Cover`;
     );
 
   it('may be made by the program, and the missing steps are listed', async () => {
-    expect(listed(await check(2, 2))).toContain('hidden-by-option: the presence of some steps of Show');
+    expect(listed(await check(2, 2))).toContain('the presence of some steps of Show');
   });
 
   it('binds the program once it is seen', async () => {
@@ -181,7 +178,7 @@ Cheap == cost < 3`,
     );
     const program = { initial: { n: 0 }, reduce: ({ n }: { n: number }) => ({ n: n + 1 }) };
     expect(listed(await assertEquivalent(file, program, { hiddenVariables: ['cost'] }))).toContain(
-      'hidden-by-option: what follows some steps of Up',
+      'what follows some steps of Up',
     );
   });
 

@@ -217,7 +217,7 @@ describe('the checks of the module', () => {
       writeModule(body, 'SPECIFICATION Spec PROPERTY Top'),
       counter,
     );
-    expect(unchecked.map(({ waiver }) => waiver)).toEqual(['needs-search', 'not-applied']);
+    expect(unchecked.map(({ kind }) => kind)).toEqual(['property', 'cfg']);
     expect(properties).toEqual([]);
   });
 
@@ -228,7 +228,7 @@ describe('the checks of the module', () => {
     );
     const atBound = (next: number) =>
       assertEquivalent(module, { initial: { n: 0 }, reduce: ({ n }) => ({ n: n === 2 ? next : n + 1 }) });
-    expect((await atBound(3)).unchecked).toMatchObject([{ waiver: 'constraint' }]);
+    expect((await atBound(3)).unchecked).toMatchObject([{ name: 'the steps beyond CONSTRAINT Bound' }]);
     expect(await outcome(atBound(2))).toBe('passed');
     expect(await outcome(atBound(4))).toMatch(/^diverges/);
   });

@@ -16,7 +16,7 @@ it.each([
     ['uncompared-action: the guard of Read'],
   ],
   [String.raw`Lock == n > 1 /\ n' = 0`, 'Lock', ['uncompared-action: the steps of Lock']],
-  ["Lock(u) == n' = u", String.raw`\E u \in {} : Lock(u)`, ['no-transition: the steps of Lock']],
+  ["Lock(u) == n' = u", String.raw`\E u \in {} : Lock(u)`, ['scope: the steps of Lock']],
   ['', String.raw`(n = 1 /\ UNCHANGED n)`, []],
 ])('lists what %s in %s leaves uncompared', async (definition, disjunct, expected) => {
   const file = writeModule(
@@ -25,7 +25,7 @@ it.each([
     ),
   );
   const { unchecked } = await assertEquivalent(file, program);
-  expect(unchecked.map(({ waiver, name }) => `${waiver}: ${name}`)).toEqual(expected);
+  expect(unchecked.map(({ waiver, name }) => `${waiver ?? 'scope'}: ${name}`)).toEqual(expected);
 });
 
 it('lists the guard of an action that changes only a hidden variable', async () => {
@@ -38,17 +38,15 @@ Next == Up \/ Look`);
   expect(unchecked.map(({ name }) => name)).toEqual(['the variable seen', 'the guard of Look']);
 });
 
-it('lists a model without transitions as vacuous, unless the program takes a step', async () => {
+it('doubts a model without transitions, unless the program takes a step', async () => {
   const file = writeModule(String.raw`VARIABLE n
 Init == n = 0
 Up == n > 0 /\ n' = 1
 Next == Up`);
   const still = { ...program, reduce: (state: { n: number }) => state };
-  const { unchecked } = await assertEquivalent(file, still);
+  const { unchecked } = await assertEquivalent(file, still, { allow: ['no-steps'] });
   expect(unchecked.map(({ waiver }) => waiver)).toContain('no-steps');
-  expect(await outcome(assertEquivalent(file, still, { deny: ['vacuous'] }))).toMatch(
-    /^inconclusive: .*no transitions/s,
-  );
+  expect(await outcome(assertEquivalent(file, still))).toMatch(/^inconclusive: .*no transitions/s);
   expect(await outcome(assertEquivalent(file, still, { events: ['Up'] }))).toMatch(/^inconclusive/);
   expect(await outcome(assertEquivalent(file, program))).toMatch(/^diverges/);
 });

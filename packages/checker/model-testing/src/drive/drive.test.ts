@@ -23,9 +23,9 @@ describe('a conforming implementation', () => {
       refusals: report.refusals,
       warnings: [],
       unchecked: [
-        expect.objectContaining({ waiver: 'no-module' }),
-        expect.objectContaining({ waiver: 'option' }),
-        expect.objectContaining({ name: 'the steps that no state enables', waiver: 'no-module' }),
+        expect.objectContaining({ name: 'the assumptions, invariants and properties' }),
+        expect.objectContaining({ name: 'the transitions that were not covered' }),
+        expect.objectContaining({ name: 'the steps that no state enables' }),
       ],
     });
     const graph: StateGraph = model.graph();
@@ -67,16 +67,13 @@ describe('a conforming implementation', () => {
     expect(report.steps).toBeGreaterThan(1000);
   });
 
-  it('need not expose every variable', async () => {
-    const report = await drive({ followsExpected: false, observe: (_, { sent }) => ({ sent: sent ?? 0 }) });
-    expect(report).toMatchObject({
-      verdict: 'conforms',
-      warnings: ['not compared, because observe() never returned a value for: last.'],
-    });
-    const emptyObservation = await drive({ observe: () => ({}) });
-    expect(emptyObservation.warnings).toEqual([
-      'no state was compared: observe() never returned a variable.',
-    ]);
+  it('need not expose a hidden variable', async () => {
+    const partial: Parameters<typeof drive>[0] = {
+      followsExpected: false,
+      observe: (_, { sent }) => ({ sent: sent ?? 0 }),
+    };
+    expect((await drive(partial, { hiddenVariables: ['last'] })).verdict).toBe('conforms');
+    expect((await drive(partial)).verdict).toBe('diverges');
   });
 
   it('may list a set in a different order after rejecting a step', async () => {

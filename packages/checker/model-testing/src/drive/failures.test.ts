@@ -161,7 +161,7 @@ describe('driving detects an implementation that', () => {
         observe: ({ last }) => ({ last: { a: last.values[0] ?? 0 } }),
       }),
       behaviours,
-      { shrink: false },
+      { shrink: false, hiddenVariables: ['sent', 'last.b'] },
     );
     expect(report.failure).toMatchObject({ kind: 'refused' });
     expect(report.failure?.labels.at(-1)).toBe('Take("a")');

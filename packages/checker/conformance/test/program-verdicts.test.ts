@@ -1,0 +1,122 @@
+// Every way of testing a program gives the same verdict on the checks of a cfg file, and on each doubt.
+import { writeFileSync } from 'node:fs';
+import type { RemarkOptions } from '@synod/checklist/internal';
+import { assertConforms, type SnapshotAdapter } from '@synod/model-testing/internal';
+import { openSpecification } from '@synod/state-space/node/internal';
+import * as fc from 'fast-check';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { assertEquivalent } from '../src/assert-equivalent.js';
+import { assertDriven, driven } from '../src/fast-check/assert-driven.js';
+import '../src/vitest/index.js';
+import { count, counterModule, outcome, writeModule } from './equivalence/module.js';
+
+function counter(): SnapshotAdapter {
+  let state = { n: 0 };
+  return {
+    reset: () => void (state = { n: 0 }),
+    step: (type) => state !== (state = count(state, { type })),
+    observe: () => state,
+    snapshot: () => state,
+  };
+}
+
+const random = { seed: 1, minLength: 30, numRuns: 10 };
+const upAndDown = ['Up', 'Up', 'Up', 'Down', 'Down', 'Down'].map((action) => ({ action }));
+
+const frontEnds: Record<string, (spec: string, options: RemarkOptions) => Promise<unknown>> = {
+  assertConforms: (spec, options) => assertConforms(spec, counter(), { ...options, snapshot: false }),
+  snapshots: (spec, options) => assertConforms(spec, counter(), { ...options, snapshot: true }),
+  assertDriven: (spec, options) => assertDriven(spec, counter(), { ...options, ...random }),
+  driven: async (spec, options) =>
+    fc
+      .assert(driven(await openSpecification({ spec }), counter(), { ...options, ...random }), random)
+      .catch(({ cause }: Error) => Promise.reject(cause as Error)),
+  toCover: async (spec, options) =>
+    expect([upAndDown]).toCover(await openSpecification({ spec }), { ...options, actions: 100 }),
+  assertEquivalent: (spec, options) => assertEquivalent(spec, { initial: { n: 0 }, reduce: count }, options),
+};
+
+const guarded = (guard: string): string =>
+  counterModule.replace('Next == Up', String.raw`Next == (\E u \in {1, 2} : ${guard} /\ Up)`);
+
+afterEach(() => void vi.restoreAllMocks());
+
+describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
+  const check = (body: string, cfg: string, options: RemarkOptions = {}): Promise<string> =>
+    outcome(frontEnd(writeModule(body, cfg), options));
+  const withP = (formula: string): string => `${counterModule}\nP == ${formula}`;
+
+  it.each([
+    ['INVARIANT', 'n < 3', 'n < 4'],
+    ['INVARIANT', 'n > 0', 'n >= 0'],
+    ['PROPERTY', '[](n < 3)', '[](n < 4)'],
+    ['PROPERTY', "[][n' > n]_n", "[][n' # n + 2]_n"],
+    // An equivalence leaves nested formulas to the model checker.
+    ...(name === 'assertEquivalent'
+      ? []
+      : [['PROPERTY', '[](n = 2 => [](n > 1))', '[](n = 2 => [](n < 4))']]),
+  ])('fails on %s %s, and passes %s', async (section, faulty, correct) => {
+    expect(await check(withP(faulty), `${section} P`)).toMatch(/^diverges.*\bP\b/s);
+    expect(await check(withP(correct), `${section} P`)).toBe('passed');
+  });
+
+  it('does not pass an invariant that it cannot evaluate', async () => {
+    expect(await check(withP(String.raw`6 \div (2 - n) # 9`), 'INVARIANT P')).not.toBe('passed');
+  });
+
+  it.each([
+    ['initial-states-only', withP('n < 2'), withP('n < 4'), 'PROPERTY P'],
+    ['dropped-parameter', guarded('u = 1'), guarded('TRUE'), ''],
+    ['unused-override', counterModule, `${counterModule}\nMax == 9`, 'CONSTANT Max = 3'],
+  ] as const)('doubts %s, unless it is allowed', async (doubt, faulty, correct, cfg) => {
+    const line = `\\* synod: allow ${doubt}`;
+    expect(await check(faulty, cfg)).toSatisfy(
+      (text) => text.startsWith('inconclusive') && text.includes(line),
+    );
+    expect(await check(faulty, `${cfg}\n${line}\n`)).toBe('passed');
+    expect(await check(faulty, cfg, { allow: [doubt] })).toBe('passed');
+    expect(await check(correct, cfg, { deny: ['unused-allowance'] })).toBe('passed');
+    expect(await check(correct, `${cfg}\n${line}\n`, { deny: ['unused-allowance'] })).toMatch(
+      /^inconclusive.*remove it/s,
+    );
+  });
+});
+
+it('drive fails on a violation just beyond a constraint, if the program goes there', async () => {
+  const spec = writeModule(
+    "VARIABLE n Init == n = 0 Up == n' \\in {n + 1, n + 5} Next == Up Bound == n < 3 P == n < 5",
+    'CONSTRAINT Bound INVARIANT P',
+  );
+  const check = (size: number) => {
+    let n = 0;
+    const adapter = { reset: () => void (n = 0), step: () => void (n += size), observe: () => ({ n }) };
+    return outcome(assertConforms(spec, adapter));
+  };
+  expect(await check(1)).toBe('passed');
+  expect(await check(5)).toMatch(/^diverges: invariant P/);
+});
+
+it('assertEquivalent fails on a deadlock only if the cfg file asks for that check', async () => {
+  const program = { initial: { n: 0 }, reduce: () => ({ n: 1 }) };
+  const spec = writeModule("VARIABLE n Init == n = 0 Up == n = 0 /\\ n' = 1 Next == Up");
+  const check = (cfg: string) => {
+    writeFileSync(spec.replace(/tla$/, 'cfg'), `INIT Init NEXT Next ${cfg}`);
+    return outcome(assertEquivalent(spec, program));
+  };
+  expect(await check('')).toBe('passed');
+  expect(await check('CHECK_DEADLOCK TRUE')).toMatch(/^diverges.*deadlock/s);
+});
+
+it('toCover judges skipped lines per trace, and steps for all traces', async () => {
+  const model = await openSpecification({ spec: writeModule(counterModule) });
+  const torn = '{"trace":1,"spec":"M"}\n{"action":"Up"}\n{"act\n{"action":"Down"}\n';
+  const still = [{ state: { n: 0 } }];
+  for (const [trace, doubt] of [
+    [torn, 'skipped-lines'],
+    [still, 'no-steps'],
+  ] as const) {
+    expect(() => expect([trace]).toCover(model, { states: 1 })).toThrow(doubt);
+    expect([trace]).toCover(model, { states: 1, allow: [doubt] });
+  }
+  expect([still, upAndDown]).toCover(model, { states: 100 });
+});
