@@ -36,12 +36,12 @@ const migrate = (schema) => db.exec(`DROP TABLE IF EXISTS bookings; ${schema}`);
 
 void test('taking each transition once misses the bug', async () => {
   await migrate(schemas.buggy);
-  await assertConforms(spec, adapter, { strict: true, snapshot: false });
+  await assertConforms(spec, adapter, { snapshot: false });
 });
 
 void test('the snapshot finds it', async () => {
   await migrate(schemas.buggy);
-  await assert.rejects(assertConforms(spec, adapter, { strict: true, snapshot: true }), {
+  await assert.rejects(assertConforms(spec, adapter, { snapshot: true }), {
     code: 'diverges',
     message: /duplicate key.*behaviour: Book\(ada\), Cancel\(ada\), Book\(ada\), Cancel\(ada\)$/s,
   });
@@ -49,5 +49,5 @@ void test('the snapshot finds it', async () => {
 
 void test('the fixed service conforms', async () => {
   await migrate(schemas.fixed);
-  await assertConforms(spec, adapter, { strict: true, snapshot: true });
+  await assertConforms(spec, adapter, { snapshot: true });
 });

@@ -23,7 +23,11 @@ const summary = (report: TraceReport | undefined) => [
   report?.divergence?.rule?.name,
 ];
 const waivers = ({ unchecked = [] }: Pick<TraceReport, 'unchecked'>) =>
-  unchecked.map(({ name, waiver }) => `${name}: ${waiver}`).toSorted();
+  unchecked
+    // The search does not evaluate the theorems of Paxos.
+    .filter(({ kind }) => kind !== 'invariant' && kind !== 'property')
+    .map(({ name, waiver }) => `${name}: ${waiver}`)
+    .toSorted();
 
 it.each(protocols)('agrees with validate on edited runs of $name', async ({ name, constant, run }) => {
   const open = () => openValidator(name, { constants: { [constant]: members } }, modelSettings({}));

@@ -126,9 +126,8 @@ it.each<[string, ScheduleScenario, Remark]>([
   ['random bytes', () => randomBytes(4), 'random-values'],
   ['the time after I/O', ({ pause }) => pause('io').then(() => new Date()), 'virtual-time'],
   ['an endless interval', () => setInterval(() => undefined, 5), 'timer-bound'],
-])('%s is a waiver', async (_, scenario, waiver) => {
+])('%s limits the scope', async (_, scenario, waiver) => {
   expect(waiversOf(await check(scenario))).toEqual([waiver]);
-  expect(await outcome(check(scenario, { deny: [waiver] }))).toMatch(/^inconclusive: .*is denied/s);
 });
 
 it('ends a loop that waits for the clock', async () => {

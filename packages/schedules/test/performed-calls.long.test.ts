@@ -82,7 +82,7 @@ it.each([{}, { seed: 1, maxSchedules: 30 }])('names the steps of all schedules, 
 it('bounds the names, and denies none', async () => {
   const labels = Array.from({ length: 1001 }, (_, index) => `row ${index}`);
   const { atomicSteps } = await assertSchedules(({ perform, choose }) => perform(choose(labels), () => 1), {
-    deny: ['all', 'suspicious'],
+    deny: ['suspicious'],
   });
   expect(atomicSteps).toHaveLength(1000);
   expect(printed).toContain('and 992 more');

@@ -5,7 +5,7 @@ import { outcome, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
-it.each(releasedRaces)('still finds or lists the race of $name', async ({ scenario }) => {
-  const result = await outcome(assertSchedules('Limiter', scenario, { deny: ['no-concurrency'] }));
-  expect(result).toMatch(/^diverges.*does not allow Start|^inconclusive.*no-concurrency.* is denied/s);
+it.each(releasedRaces)('still finds or doubts the race of $name', async ({ scenario }) => {
+  const result = await outcome(assertSchedules('Limiter', scenario));
+  expect(result).toMatch(/^diverges.*does not allow Start|^inconclusive.*doubt no-concurrency/s);
 });

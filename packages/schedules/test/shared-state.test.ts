@@ -26,7 +26,7 @@ it('releases a lock that a failing run holds', async () => {
   let tail: Promise<unknown> = Promise.resolve();
   const locks: ScheduleScenario = ({ pause }) => (tail = tail.then(() => pause('io')));
   expect(await outcome(assertSchedules((context) => [locks(context), assert.fail()]))).toMatch(/^diverges/);
-  expect(await outcome(assertSchedules(locks))).toBe('passed');
+  expect(await outcome(assertSchedules(locks, { allow: ['no-concurrency'] }))).toBe('passed');
 });
 
 const callers =
@@ -62,7 +62,11 @@ it("allows Emscripten's alarm in perform, as PGlite sets it, and no other timer"
   const outcomes = [];
   for (const f of Object.values(imports)) {
     const { exports } = new Instance(new Module(bytes), { e: { f } });
-    outcomes.push(await outcome(assertSchedules(({ perform }) => perform('query', exports.g))));
+    outcomes.push(
+      await outcome(
+        assertSchedules(({ perform }) => perform('query', exports.g), { allow: ['no-concurrency'] }),
+      ),
+    );
   }
   expect(outcomes).toEqual(['passed', expect.stringContaining('left work running')]);
 });

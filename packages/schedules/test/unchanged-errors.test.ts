@@ -52,8 +52,9 @@ function look() {
 it('shows the same errors in a task, in perform, and outside a search', async () => {
   const before = look();
   const seen: unknown[] = [];
-  await assertSchedules(({ spawn, perform }) =>
-    spawn('task', async () => seen.push(await perform('work', () => look()), look())),
+  await assertSchedules(
+    ({ spawn, perform }) => spawn('task', async () => seen.push(await perform('work', () => look()), look())),
+    { allow: ['caught-assertion', 'no-concurrency'] },
   );
   expect(seen).not.toHaveLength(0);
   for (const view of [...seen, look()]) expect(view).toEqual(before);

@@ -195,7 +195,7 @@ const drive: readonly Twins[] = [
   [`--spec Dial.tla --random 1 --seed 7 --length {6|12} ${program} wears`, 1, 'Up'],
   [`--spec Dial.tla [--snapshot] ${program} {none|wears}`, 1, 'Up'],
   [`--spec Dial.tla --snapshot --max-states {3|2} ${program}`, 2, '--max-states'],
-  [`--spec Used.tla --strict --hidden-variables {used|n} ${program}`, 1, 'used'],
+  [`--spec Used.tla --hidden-variables {used|n} ${program}`, 1, 'used'],
   [`--spec Dial.tla --timeout {9999|0.001} ${program} {none|hangs}`, 2, 'did not reply'],
 ];
 

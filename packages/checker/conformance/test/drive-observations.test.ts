@@ -84,7 +84,7 @@ it('requires the entries that have a hidden field, and compares their other fiel
   const check = (lossy: object) => assertConforms(model, bank({ cards: lossy }), options);
   await check({ 0: { pin: 0 }, 1: { pin: 1 } });
   await expect(check({ 0: { pin: 0 } })).rejects.toThrow('cards[1] is missing');
-  await expect(check({ 0: { pin: 0 }, 1: { pin: 7 } })).rejects.toThrow('pin is 7');
+  await expect(check({ 0: { pin: 0 }, 1: { pin: 7 } })).rejects.toThrow(/pin.* is 7/);
 });
 
 it('lets a program choose an initial state only in what is hidden', async () => {

@@ -109,10 +109,10 @@ it('assertEquivalent fails on a deadlock only if the cfg file asks for that chec
 
 it('toCover judges skipped lines per trace, and steps for all traces', async () => {
   const model = await openSpecification({ spec: writeModule(counterModule) });
-  const torn = '{"trace":1,"spec":"M"}\n{"action":"Up"}\n{"act\n{"action":"Down"}\n';
+  const misspelt = '{"trace":1,"spec":"M"}\n{"action":"Up","sate":{"n":7}}\n';
   const still = [{ state: { n: 0 } }];
   for (const [trace, doubt] of [
-    [torn, 'skipped-lines'],
+    [misspelt, 'skipped-lines'],
     [still, 'no-steps'],
   ] as const) {
     expect(() => expect([trace]).toCover(model, { states: 1 })).toThrow(doubt);

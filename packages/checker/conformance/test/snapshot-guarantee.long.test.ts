@@ -81,7 +81,7 @@ it('finds every bug that needs an action taken up to three times, as assertEquiv
       observe: () => view(state),
       snapshot: () => state,
     };
-    const length = await lengthOfFailure(assertConforms(model, adapter, { strict: true, snapshot }));
+    const length = await lengthOfFailure(assertConforms(model, adapter, { snapshot }));
     return { length, requests: step.mock.calls.length };
   };
   const totals = { bugs: 0, foundWithout: 0, requestsWith: 0, requestsWithout: 0 };

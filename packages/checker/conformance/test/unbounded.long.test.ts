@@ -109,7 +109,7 @@ describe('random behaviours', () => {
     await assertDriven(tickets, adapter, { seed: 1, numRuns: 10 });
     const report = await driveBehaviours(tickets, adapter, [randomBehaviour(tickets.space, 5, () => 0)]);
     expect(report).toMatchObject({ verdict: 'conforms', steps: 5 });
-    expect(report.unchecked?.map(({ waiver }) => waiver)).toContain('unbounded');
+    expect(report.unchecked?.map(({ name }) => name)).toContain('the disabled steps outside a sample');
   });
 
   it('find and shrink a disabled step that is accepted', async () => {

@@ -111,15 +111,17 @@ describe('the checks that a model supplies', () => {
   it('a state predicate that becomes false is a doubt, unless that is allowed', async () => {
     const [doubt, faulty, correct] = ['initial-states-only', 'P == n = 0', 'P == n >= 0'] as const;
     const cfg = `PROPERTY P ${noDeadlock}`;
+    const except = ['P'];
     const line = `\\* synod: allow ${doubt} P`;
-    expect(await check(faulty, cfg)).toMatchObject({
+    expect(await check(faulty, cfg, { except })).toMatchObject({
       verdict: 'could not tell',
       text: expect.stringContaining(line),
     });
-    expect((await check(faulty, `${cfg}\n${line}\n`)).verdict).toBe('conforms');
-    expect((await check(faulty, cfg, { allow: [doubt] })).verdict).toBe('conforms');
-    expect(await check(correct, cfg)).toMatchObject({ verdict: 'conforms', unchecked: [] });
-    expect((await check(correct, cfg, { allow: [doubt] })).unchecked).toMatchObject([
+    expect((await check(faulty, `${cfg}\n${line}\n`, { except })).verdict).toBe('conforms');
+    expect((await check(faulty, cfg, { except, allow: [doubt] })).verdict).toBe('conforms');
+    expect(await check(correct, cfg, { except })).toMatchObject({ verdict: 'conforms' });
+    expect((await check(correct, cfg, { except, allow: [doubt] })).unchecked).toMatchObject([
+      { kind: 'operator' },
       { waiver: 'unused-allowance' },
     ]);
   });

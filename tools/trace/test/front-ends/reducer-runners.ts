@@ -107,12 +107,11 @@ export const reducerRunners = {
       { initial: { x: 'off' }, reduce: ({ x }, event) => ({ x: next(x, event) ?? x }) },
       options,
     ),
-  assertConforms: (subject: Reducer, options) =>
-    assertConforms(subject.module, adapterOf(subject), { strict: true, ...options }),
+  assertConforms: (subject: Reducer, options) => assertConforms(subject.module, adapterOf(subject), options),
   assertDriven: (subject: Reducer, options) =>
-    assertDriven(subject.module, adapterOf(subject), { strict: true, seed: 1, numRuns: 10, ...options }),
+    assertDriven(subject.module, adapterOf(subject), { seed: 1, numRuns: 10, ...options }),
   drive: (subject: Reducer, options) =>
-    command(['drive', '--strict', ...flagsOf(subject, options), '--', ...processOf(subject)]),
+    command(['drive', ...flagsOf(subject, options), '--', ...processOf(subject)]),
   assertSchedules: (subject: Reducer, options) =>
     assertSchedules(
       subject.module,

@@ -63,7 +63,7 @@ const runners = {
       step: (action: string): boolean => subject.steps[taken]?.action === action && ++taken > 0,
       observe: () => stateAfter(subject, taken) as never,
     };
-    return assertConforms(subject.module, adapter, { strict: true, ...options });
+    return assertConforms(subject.module, adapter, options);
   },
   assertSchedules: ({ module, steps }: Subject, options: Denial): Promise<unknown> =>
     assertSchedules(

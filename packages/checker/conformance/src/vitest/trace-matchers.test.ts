@@ -164,9 +164,9 @@ describe('toCover', () => {
     expect(
       failure(() => expect([[{ state: { n: 4 } }]]).toCover(stuck, { actions: 100, allow: ['no-steps'] })),
     ).toMatch(/actions: the graph has none/);
-    expect(failure(() => expect([[{ state: { n: 0 } }]]).toCover(model, { actions: 1 }))).toMatch(
-      /actions not definitely covered: Add\n/,
-    );
+    expect(
+      failure(() => expect([[{ state: { n: 0 } }]]).toCover(model, { actions: 1, allow: ['no-steps'] })),
+    ).toMatch(/actions not definitely covered: Add\n/);
   });
 
   it.each<[string, unknown, object | undefined, RegExp]>([

@@ -211,14 +211,13 @@ describe('the checks of the module', () => {
     ).toMatch(expected);
   });
 
-  it('lists liveness, and conjuncts that do not shape the graph, as not checked', async () => {
+  it('leaves liveness to the model checker, but does not pass a conjunct that it cannot apply', async () => {
     const body = String.raw`${counterModule} Top == <>(n = 3) Spec == Init /\ [][Next]_n /\ (n = 0 => [](n < 2))`;
-    const { unchecked, properties } = await assertEquivalent(
-      writeModule(body, 'SPECIFICATION Spec PROPERTY Top'),
-      counter,
+    const { unchecked, properties } = await assertEquivalent(writeModule(body, 'PROPERTY Top'), counter);
+    expect([unchecked.map(({ name }) => name), properties]).toEqual([['Top'], []]);
+    expect(await outcome(assertEquivalent(writeModule(body, 'SPECIFICATION Spec'), counter))).toMatch(
+      /^inconclusive.*conjunct/s,
     );
-    expect(unchecked.map(({ kind }) => kind)).toEqual(['property', 'cfg']);
-    expect(properties).toEqual([]);
   });
 
   it('excuses only the steps of the specification beyond a constraint', async () => {

@@ -64,8 +64,7 @@ async function replay(
   const { conclusion, report } = await replayCounterexample(model, adapter, trace);
   const verdicts = { reproduced: 'violated', 'not reproduced': 'passed', inconclusive: 'inconclusive' };
   expect(conclusion.verdict).toBe(verdicts[report.outcome]);
-  const unknown = conclusion.unchecked.find(({ waiver }) => waiver === 'unknown-action');
-  return `${report.outcome}${unknown ? ` without ${unknown.name}` : ''}: ${report.message}`;
+  return `${report.outcome}: ${report.message}`;
 }
 
 const twoUp = 'Up 1 0, Up 2 0';
@@ -105,7 +104,7 @@ describe('an invariant', () => {
 
 it('tells a guard from an action that the program does not know', async () => {
   const outcome = (Down: Step) => replay('property Rising', 'Up 1 0, Down 0 0', program({ Down }));
-  expect(await outcome(() => false)).toMatch(/^not reproduced without Down:/);
+  expect(await outcome(() => false)).toMatch(/^inconclusive: .*never seen to perform Down/);
   expect(await outcome((s) => s.coin === 1 && --s.n === 0)).toMatch(/^not reproduced:/);
 });
 
@@ -122,7 +121,7 @@ it('reproduces an action property only if the last step violates it', async () =
 it('reproduces a deadlock only if the program is stuck', async () => {
   expect(await replay('deadlock', twoUp, program())).toMatch(/^reproduced/);
   expect(await replay('deadlock', twoUp, program({ Down: () => true }))).toMatch(
-    /^not reproduced without Down/,
+    /^inconclusive: .*never seen to perform Down/,
   );
   const escapes = program({ Down: (s) => s.n-- > 0 });
   expect(await replay('deadlock', twoUp, escapes)).toMatch(/^not reproduced: .*accepted Down/);
