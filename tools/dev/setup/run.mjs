@@ -51,7 +51,7 @@ function needsSolver(args) {
 }
 
 /**
- * Runs `synod check` on the named models. The default is the quick ones; `--all` selects every model with a committed TLC
+ * Runs `synod conform` on the named models. The default is the quick ones; `--all` selects every model with a committed TLC
  * export. Here every formula must also be the same as its TLA+, whether or not a model confirms a difference.
  */
 async function conform(args) {

@@ -30,7 +30,7 @@ export interface Checks {
   readonly checkFormula: CheckFormula;
 }
 
-/** Tests a mutant with both halves of `synod check`, so that neither can hide a gap in the other. */
+/** Tests a mutant with both halves of `synod conform`, so that neither can hide a gap in the other. */
 export async function evaluateMutant(task: Task, checks: Checks, scratch: string): Promise<Verdict> {
   const { mutant, hasFormula, hasWitness } = task;
   const byModel = await withMutatedTree([mutant], scratch, async (tree) => {

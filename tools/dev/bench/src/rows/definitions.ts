@@ -143,7 +143,7 @@ async function growthBenchmarks(bench: BenchContext, withLarge: boolean): Promis
 }
 
 /**
- * Benchmarks `synod check` on all models with a committed TLC export: with a cold cache, and with a warm cache, as
+ * Benchmarks `synod conform` on all models with a committed TLC export: with a cold cache, and with a warm cache, as
  * after a change to the TypeScript sources only.
  */
 function checkBenchmarks({ root }: BenchContext): readonly Benchmark[] {
@@ -151,7 +151,7 @@ function checkBenchmarks({ root }: BenchContext): readonly Benchmark[] {
     id,
     group: 'check',
     work: 'three state graphs of each model',
-    task: `synod check of all committed models, ${task}`,
+    task: `synod conform of all committed models, ${task}`,
     subject: { name: 'synod', command: synodCommand(root, ['conform', ...options], ['conforms']) },
     goal: { type: 'duration', maxSeconds: 3 },
   });

@@ -116,7 +116,7 @@ async function compare(
       ...(codeDifference === undefined ? [] : [`the TypeScript code has ${codeDifference}`]),
       ...(compiledDifference === undefined ? [] : [`the compiled specification has ${compiledDifference}`]),
     ];
-    return { difference: `${differences.join('; ')}; run "synod check ${entry.name} --tlc" for details` };
+    return { difference: `${differences.join('; ')}; run "synod conform ${entry.name} --tlc" for details` };
   }
   if (write === true) await writeCertificate(project, await withMetadata(project, entry, expected));
   return { states: graph.size };
@@ -185,7 +185,7 @@ async function readCertificate(project: Project, entry: ModelEntry): Promise<Com
   const file = certificateFile(project, entry.name);
   const advice = `run "npm run selfcheck -- certificate ${entry.name} --tlc --write"`;
   const text = await readFile(file, 'utf8').catch((cause: unknown) => {
-    const message = `${entry.name} has no certificate: ${advice}, or use "synod check ${entry.name} --tlc"`;
+    const message = `${entry.name} has no certificate: ${advice}, or use "synod conform ${entry.name} --tlc"`;
     throw new InputError('no-certificate', message, { file }, { cause });
   });
   const certificate = parse(text, file);

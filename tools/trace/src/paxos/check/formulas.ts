@@ -1,4 +1,4 @@
-// The half of `synod check` that compares each definition with its TLA+ as a formula, and ties it to the models' half.
+// The half of `synod conform` that compares each definition with its TLA+ as a formula, and ties it to the models' half.
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import { withRelativePath } from '@synod/conformance/internal';
 import type { FormulaDifference, QuotedLine } from '@synod/formula-comparison/internal';

@@ -1,4 +1,4 @@
-// Prints the results of `synod check` for bundled models. The verdict on the formulas is already on the screen.
+// Prints the results of `synod conform`. The verdict on the formulas is already on the screen.
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import { counted } from '@synod/tla/internal';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
