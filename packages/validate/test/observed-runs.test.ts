@@ -262,14 +262,14 @@ it.each<[string, Line[], object]>([
   ['only Voters, FirstIndex', election, { constants: { Quorum: [] } }],
   ['non-empty array', election, { constants: { Voters: [] } }],
   ['hidden: not supported', election, { hidden: ['Vote'] }],
-  ['the membership changes', [...election, ['Configure', 'a', 1, ['a'], []]], {}],
+  ['the membership changes', [...election, ['Configure', 'a', 1, ['a'], []]], unlisted],
   [
     'different initial configurations',
     [
       ['Configure', 'a', 0, ['a'], []],
       ['Configure', 'b', 0, ['b'], []],
     ],
-    {},
+    unlisted,
   ],
   ['no events', [], {}],
 ])('refuses invalid input: %s', async (text, lines, header) => {
@@ -281,7 +281,7 @@ it('refuses files that cannot be one run', async () => {
   expect(await check({ ...files, 'again.ndjson': trace(election) }, together)).toMatchObject(
     inconclusive('also has lines'),
   );
-  expect(await check({ ...files, 'd.ndjson': trace([], three) }, together)).toMatchObject(
+  expect(await check({ ...files, 'd.ndjson': trace([], unlisted) }, together)).toMatchObject(
     inconclusive('must agree'),
   );
 });

@@ -1,17 +1,19 @@
 import { History, highest, isBelow } from './history.js';
 import { isAcceptorLine, type Line } from './lines.js';
 import type { Merge } from './merge.js';
+import { covers } from './promise-report.js';
 import type { RunLines } from './run-lines.js';
 
-/** An acceptor may go below its vote if ReportsHighestVote shows that it keeps that vote, or if the header says so. */
-export function requiresIncreasingVotes({ constants, reports }: RunLines): boolean {
-  const isFullyReported = reports.logged > 0 && reports.missing === 0;
-  return !isFullyReported && !constants.waived.includes('VotesIncrease');
-}
-
-/** The first line that breaks VotesIncrease, as an acceptor does that has lost its disk. */
+/**
+ * The first line that breaks VotesIncrease, as an acceptor does that has lost its disk. It may go below its vote if a report,
+ * which ReportsHighestVote has checked, shows that it remembers the vote, or if no promise of the run lacks one.
+ */
 export function stepBelowVote(run: RunLines, merged: Merge): Line | undefined {
-  if (!requiresIncreasingVotes(run)) return undefined;
+  const { constants, reports } = run;
+  const isFullyReported = reports.logged > 0 && reports.missing === 0;
+  if (isFullyReported || constants.waived.includes('VotesIncrease')) return undefined;
+  /** The low votes that no report has followed yet. */
+  let lowVotes: Line[] = [];
   const { taken, stepOf } = merged;
   const history = new History(run, merged);
   /** For each acceptor of each group, the line of its highest vote in any slot, counting from 1. */
@@ -19,6 +21,10 @@ export function stepBelowVote(run: RunLines, merged: Merge): Line | undefined {
   for (const line of taken()) {
     if (!isAcceptorLine(line)) continue;
     const { action, node, groupId, key, index } = line;
+    if (line.report !== undefined) {
+      lowVotes = lowVotes.filter((vote) => !isReportedBy(line, vote));
+      continue;
+    }
     const acceptor = run.acceptorKey(groupId, node);
     const top = highestVotes.get(acceptor) === 0 ? line : run.at(highestVotes.get(acceptor) - 1);
     if (!isBelow(line, top)) {
@@ -30,7 +36,14 @@ export function stepBelowVote(run: RunLines, merged: Merge): Line | undefined {
       .lines('Accept', key)
       .filter((own) => own.node === node && stepOf(own.index) < stepOf(index));
     const vote = action === 'PromiseAll' ? top : highest(earlier);
-    if (!isRepeat && line.report === undefined && vote !== undefined && isBelow(line, vote)) return line;
+    if (isRepeat || vote === undefined || !isBelow(line, vote)) continue;
+    if (action !== 'Accept' || reports.logged === 0) return lowVotes[0] ?? line;
+    lowVotes.push(line);
   }
-  return undefined;
+  return lowVotes[0];
+}
+
+function isReportedBy({ action, node, groupId, key, report }: Line, vote: Line): boolean {
+  if (node !== vote.node || groupId !== vote.groupId || report === undefined) return false;
+  return action === 'Promise' ? key === vote.key : covers(report, vote.slot);
 }

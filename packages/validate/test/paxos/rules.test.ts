@@ -200,7 +200,7 @@ describe('the rules of ObservedPaxos', () => {
     ],
     [
       'a change under a vote that is never chosen',
-      `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 y`,
+      `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 x`,
     ],
     ['a vote of a node that never joins', `${inNew}; Accept z 7 1 x`],
     ['a learner that has skipped a configuration', `${inNew}; Decide z 7 x; Configure z 8 a,b`],

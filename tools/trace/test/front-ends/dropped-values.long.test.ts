@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openRecorder } from '@synod/recorder';
-import { assertSchedules } from '@synod/schedules';
 import { writeFiles } from '@synod/testing';
 import { modelValue } from '@synod/tla';
 import { validateTraces } from '@synod/validate';
@@ -22,8 +21,10 @@ const unlock = (params: object): string =>
 
 async function listed(files: readonly string[], options: object = {}): Promise<readonly string[]> {
   const { verdict, unchecked } = await validateTraces(files, { spec: door(), ...options });
-  expect(verdict).toBe('conforms');
-  return unchecked.filter(({ waiver }) => waiver === 'dropped-value').map(({ name }) => name);
+  expect(verdict).toBe('could not tell');
+  return unchecked
+    .filter(({ kind, status }) => kind === 'comparison' && status === 'undecided')
+    .map(({ name }) => name);
 }
 
 it.each([
@@ -36,15 +37,15 @@ it.each([
 });
 
 it.each([['validate'], ['validate', '--engine', 'tlc'], ['coverage']])(
-  'lists an undefined parameter, but not an omitted one: %s %s',
+  'does not pass an undefined parameter, but not an omitted one: %s %s',
   async (command, ...options) => {
     const run = (params: object, ...more: string[]) =>
       synod([command, unlock(params), '--spec', door(), ...options, ...more]);
     const { status, stdout, stderr } = await run({ who: undefined });
-    expect(status).toBe(0);
-    expect(stdout + stderr).toMatch(/not checked: the value of params\.who: .*run\.ndjson:2/s);
-    expect((await run({ who: undefined }, '--deny', 'dropped-value')).status).toBe(2);
-    expect((await run({}, '--deny', 'dropped-value')).status).toBe(0);
+    expect(status).toBe(2);
+    expect(stdout + stderr).toMatch(/the value of params\.who.*run\.ndjson:2/s);
+    expect((await run({ who: undefined }, '--allow', 'skipped-lines')).status).toBe(2);
+    expect((await run({})).status).toBe(0);
   },
 );
 
@@ -96,7 +97,7 @@ it('lists the paths of a partitioned log', async () => {
 it('lists the paths of a followed trace', async () => {
   const input = readFileSync(unlock({ who: undefined }), 'utf8');
   const { status, stdout, stderr } = await synod(['validate', '-', '--follow', '--spec', door()], { input });
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout + stderr).toContain('the value of params.who');
 });
 
@@ -108,12 +109,10 @@ class DoorState {
   }
 }
 
-it('lists a getter of a class, in a trace and in a schedule', async () => {
+it('lists a getter of a class', async () => {
   const state = new DoorState();
   const file = record({ init: {}, steps: [{ action: 'Unlock', params: { who: 'a' }, state }] });
   expect(await listed([file])).toEqual(['the value of state.who']);
-  const { unchecked } = await assertSchedules(door(), ({ log }) => log('Unlock', { who: 'a' }, state));
-  expect(unchecked).toContainEqual(expect.objectContaining({ waiver: 'dropped-value' }));
 });
 
 it('lists a parameter that stands beside the action', async () => {
@@ -121,25 +120,19 @@ it('lists a parameter that stands beside the action', async () => {
   const file = record({ init: {}, steps: [beside] });
   const run = (...more: string[]) => synod(['validate', file, '--spec', door(), ...more]);
   const { status, stdout, stderr } = await run();
-  expect(status).toBe(0);
-  expect(stdout + stderr).toMatch(/not checked: the extra field who: .*"params".*run\.ndjson:2/s);
-  expect((await run('--deny', 'dropped-value')).status).toBe(2);
+  expect(status).toBe(2);
+  expect(stdout + stderr).toMatch(/skipped-lines: the extra field who: .*"params".*run\.ndjson:2/s);
+  expect((await run('--allow', 'skipped-lines')).status).toBe(0);
 });
 
-/** The entries of `--deny` that make a conforming trace inconclusive. */
-async function deniedBy(file: string, command = 'validate'): Promise<readonly string[]> {
-  const denying: string[] = [];
-  for (const deny of ['all', 'suspicious', 'dropped-value']) {
-    const { status } = await synod([command, file, '--spec', door(), '--deny', deny]);
-    expect([0, 2]).toContain(status);
-    if (status === 2) denying.push(deny);
-  }
-  return denying;
+/** The exit codes without and with the allowance for an extra field. */
+async function exitCodes(file: string, command = 'validate'): Promise<readonly unknown[]> {
+  const run = async (...flags: string[]) => (await synod([command, file, '--spec', door(), ...flags])).status;
+  return [await run(), await run('--allow', 'skipped-lines')];
 }
 
-const asField = ['suspicious', 'dropped-value'];
-const asValue = ['all', 'dropped-value'];
-const asBoth = ['all', 'suspicious', 'dropped-value'];
+const asField = [2, 0];
+const asValue = [2, 2];
 const unlocked = { action: 'Unlock', params: { who: 'a' }, state: { door: 'open' } };
 const fieldNames = (length: number): string[] => Array.from({ length }, (_, i) => `field${i}`);
 
@@ -147,45 +140,45 @@ it.each([
   [['requestId']],
   [['http.method', 'tags[0]', 'state.door', 'init', 'constants', 'seq', 'clock', 'step']],
   [fieldNames(30)],
-])('--deny all allows the extra fields %j, but no dropped value beside them', async (names) => {
+])('can allow the extra fields %j, but no dropped value beside them', async (names) => {
   const event = { ...unlocked, ...Object.fromEntries(names.map((name) => [name, 1])) };
   const recorded = (more: object): string => record({ init: {}, steps: [{ ...event, ...more }] });
   for (const command of ['validate', 'coverage']) {
-    expect(await deniedBy(recorded({}), command)).toEqual(asField);
-    expect(await deniedBy(recorded({ params: { who: undefined } }), command)).toEqual(asBoth);
+    expect(await exitCodes(recorded({}), command)).toEqual(asField);
+    expect(await exitCodes(recorded({ params: { who: undefined } }), command)).toEqual(asValue);
   }
-  expect(await deniedBy(recorded({ meta: note('params.who') }))).toEqual(asBoth);
+  expect(await exitCodes(recorded({ meta: note('params.who') }))).toEqual(asValue);
   const faulty = recorded({ params: { who: 'b' } });
-  expect((await synod(['validate', faulty, '--spec', door(), '--deny', 'all'])).status).toBe(1);
+  expect((await synod(['validate', faulty, '--spec', door()])).status).toBe(1);
 });
 
 it.each([
   [['order'], ['requestId', 'http.method', 'model'], asField],
   [[], fieldNames(19), asField],
-  [[], fieldNames(20), asBoth],
-  [['model'], ['model'], asBoth],
+  [[], fieldNames(20), asValue],
+  [['model'], ['model'], asValue],
   [['init.door'], [], asValue],
   ...['action', 'params', 'params[0]', 'state.door', 'derived.x'].map((path) => [[], [path], asValue]),
-])('tells fields from values in the notes of 1.3.0: header %j, event %j', async (header, event, denying) => {
+])('tells fields from values in the notes of 1.3.0: header %j, event %j', async (header, event, codes) => {
   const file = writeLines([
     { trace: 1, spec: 'Subject', order: 'clock', meta: { '#dropped': header } },
     { process: 'p', seq: 0, clock: { p: 1 }, ...unlocked, meta: { '#dropped': event } },
   ]);
-  expect(await deniedBy(file)).toEqual(denying);
+  expect(await exitCodes(file)).toEqual(codes);
 });
 
 it.each([
   ['clock', 'causal', asField],
-  ['causal', 'causal', []],
-])('a trace that is begun with %s and resumed with %s is denied by %j', async (begun, resumed, denying) => {
+  ['causal', 'causal', [0, 0]],
+])('a trace that is begun with %s and resumed with %s exits with %j', async (begun, resumed, codes) => {
   const file = writeLines([]);
   for (const [i, order] of [begun, resumed].entries()) {
     const { recorder } = openRecorder(file, { process: 'p', header: { trace: 1, spec: 'Subject', order } });
     recorder.record({ action: cycle(i), params: { who: 'a' }, state: { door: ['open', 'locked'][i] } });
     recorder.close();
   }
-  expect(await deniedBy(file)).toEqual(denying);
-  const { stdout } = await synod(['validate', file, '--spec', door()]);
+  expect(await exitCodes(file)).toEqual(codes);
+  const { stdout } = await synod(['validate', file, '--spec', door(), '--allow', 'skipped-lines']);
   expect(stdout.includes('counts as "clock"')).toBe(begun === 'clock');
 });
 
@@ -194,5 +187,5 @@ it('takes a note for a value in a line that no recorder wrote', async () => {
     { trace: 1, spec: 'Subject' },
     { ...unlocked, meta: note('step') },
   ]);
-  expect(await deniedBy(file)).toEqual(asValue);
+  expect(await exitCodes(file)).toEqual(asValue);
 });

@@ -12,7 +12,6 @@ import {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import type { ValidationContext } from '../../context.js';
-import { requiresIncreasingVotes } from '../below-vote.js';
 import { type CheckedRun, checkRun, type PaxosOptions, type PaxosRun } from '../check-run.js';
 import { indexesOf, type Lane } from '../merge.js';
 import { paxosView } from '../view.js';
@@ -50,8 +49,8 @@ function ordersOf(
   report: TraceReport,
   { lines, byModule: merged }: CheckedRun,
 ): readonly Order[] {
-  // The kit decides this rule outside the module, so TLC can confirm it only for a pass.
-  const skipped = report.verdict === 'conforms' && requiresIncreasingVotes(lines) ? [] : ['VotesIncrease'];
+  // The kit decides this rule outside the module, so TLC can confirm it only for a pass without reports.
+  const skipped = report.verdict === 'conforms' && lines.reports.logged === 0 ? [] : ['VotesIncrease'];
   const logs = new ProcessLogs(report.files).add(trace.header.order === 'causal' ? trace.events : []);
   const encode = runEncoder(trace, skipped, merged.causal ? 1 : logs.processes.length + 1);
   const order = (lanes: readonly Lane[], rejected?: Cut): Order => ({

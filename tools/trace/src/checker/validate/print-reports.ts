@@ -47,8 +47,8 @@ export async function printReports(
   const shardLine = result.shard && shardText(result.shard, 'files');
   for (const report of reports) {
     const reason = reasonLine(report);
-    for (const line of warningLines(report))
-      if (reason?.includes(line) !== true) console.error(`synod: warning: ${line}`);
+    const warnings = report.warnings.filter((warning) => reason?.includes(warning) !== true);
+    for (const line of warningLines({ ...report, warnings })) console.error(`synod: warning: ${line}`);
     if (reason !== undefined) console.error(`synod: ${reason}`);
     if (report.excerpt !== undefined) console.error(report.excerpt);
   }

@@ -32,7 +32,6 @@ const overbooking = ['Reserve', 'Reserve'];
 
 describe.each([
   ['a violated invariant', overbooking, {}, 'error', 15, 'reserved[nut] = 2'],
-  ['an invariant that is not enforced', overbooking, {}, 'warning', 15, 'reserved[nut] = 2'],
   ['a rejected step', ['Reserve', 'Ship', 'Reserve'], {}, 'error', 7, 'shelf[nut] = 0'],
 ])('%s', (_, actions, options, level, line, read) => {
   it('is explained in JSON and JUnit', async () => {

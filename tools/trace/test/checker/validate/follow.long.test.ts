@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { appendFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from 'vitest';
+import { validateTraces } from '@synod/validate';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { baseEnv, main } from '../../synod.js';
 import { createFixture, linesOf, rows, slow } from './fixtures.js';
 
@@ -85,30 +85,28 @@ describe('a growing trace', () => {
 
   it('is followed into the new file after a rotation', slow, async () => {
     const caseFolder = join(import.meta.dirname, '../../cases/logfmt-lines');
-    write('Empty.tla', ['---- MODULE Empty ----', 'EXTENDS Desk', 'IsEmpty == seated = {}', '====']);
-    write('Empty.cfg', ['CONSTANT User = {"ann", "ben"}', 'INIT Init', 'NEXT Next', 'INVARIANT IsEmpty']);
     const file = write('desk.log', ['msg=sat user=ann']);
-    const { child, ended } = follow([
-      file,
-      '--map',
-      join(caseFolder, 'map.json'),
-      '--spec',
-      'Empty.tla',
-      '--library',
-      caseFolder,
-    ]);
-    // The warning about the invariant shows that the first file has been read.
-    await once(child.stderr as NodeJS.ReadableStream, 'data');
+    const stop = new AbortController();
+    const { promise: isRead, resolve: onProgress } = Promise.withResolvers<string>();
+    const options = { map: join(caseFolder, 'map.json'), spec: join(caseFolder, 'Desk.tla') };
+    const ended = validateTraces([join(dir, file)], {
+      ...options,
+      follow: true,
+      signal: stop.signal,
+      onProgress,
+    });
+    onTestFinished(() => stop.abort());
+    await isRead;
     renameSync(join(dir, file), join(dir, `${file}.1`));
     write(file, ['msg=sat user=ben']);
-    const { status, stdout, stderr } = await ended;
-    expect(stdout, stderr).toContain('desk.log:1: Desk does not allow Sit(ben)');
-    expect(status).toBe(1);
+    expect((await ended).executions).toMatchObject([
+      { divergence: { first: { line: 1, text: 'Sit(ben)' } } },
+    ]);
   });
 
   it('gets a verdict on everything written so far when interrupted', slow, async () => {
     const file = write('open.ndjson', `${chosen.join('\n')}\n{"action":"Ne`);
-    const { status, stdout, stderr } = await interrupted([file]);
+    const { status, stdout, stderr } = await interrupted([file, '--allow', 'skipped-lines']);
     expect(rows(stdout)).toEqual([
       'open.ndjson Consensus MCConsensus, compiled 3 3 spec conforms, 1 line skipped',
     ]);

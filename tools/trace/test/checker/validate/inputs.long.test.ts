@@ -40,9 +40,11 @@ describe('standard input and gzip', () => {
 });
 
 describe('a truncated last line', () => {
-  it('is skipped with a warning, and the rest is validated', slow, async () => {
+  it('is skipped if that is allowed, and the rest is validated', slow, async () => {
     const { status, stdout, stderr } = await validate([
       write('cut.ndjson', `${conforming.toString()}{"action":"Ne`),
+      '--allow',
+      'skipped-lines',
     ]);
     expect(rows(stdout)).toEqual([
       'cut.ndjson Consensus MCConsensus, compiled 3 3 spec conforms, 1 line skipped',

@@ -153,17 +153,6 @@ describe.each<[string, Files]>([
     ]);
   });
 
-  it('is one line if only the cited lines and ballots differ', async () => {
-    const late = [1, 2, 3, 4].map((number) =>
-      paxos([...correct(['a', 'b']), ['Accept', 'c', 9, 'v0'], ['Promise', 'c', number]]),
-    );
-    expect(await unchecked(paxos(correct()), ...late)).toEqual([
-      expect.stringMatching(
-        /VotesIncrease: .*\(2.ndjson:\d+\).*\(in 4 of 5 runs: 2.ndjson and 3 more; details differ/,
-      ),
-    ]);
-  });
-
   it('is one line if only the node differs', async () => {
     expect(await unchecked(paxos(correct(['a', 'b'])), paxos(correct(['a', 'c'])))).toEqual([
       expect.stringMatching(/the acceptor c: .*\(in 2 of 2 runs: 1.ndjson, 2.ndjson; details differ/),

@@ -34,7 +34,7 @@ describe.each(['graph', 'spec', 'model'])('"step": false with --engine %s', { ti
       /^exit 1\nrun.ndjson:7: .*match this state\n.*the specification has \{\}.*x observe chosen/s,
     );
     expect(await run(command, [header, ...oneVote, secondVote, decision])).toMatch(/^exit 0/);
-    expect(await run(command, [header, ...oneVote, anyStep])).toMatch(/^exit 0/);
+    expect(await run(command, [header, ...oneVote, anyStep])).toMatch(/^exit 2.*add "step": false/s);
   });
 
   it('may follow hidden steps', async () => {
@@ -43,7 +43,7 @@ describe.each(['graph', 'spec', 'model'])('"step": false with --engine %s', { ti
 
   it.each([
     ['before', { p: 6, q: 1 }, /^exit 1/],
-    ['concurrent with', { p: 4, q: 1 }, /^exit 0/],
+    ['concurrent with', { p: 4, q: 1 }, /^exit 2.*order-dependent/s],
   ])('in a partial order, %s the vote that it needs', async (_, clock, expected) => {
     const own = [...oneVote, decision].map((event, seq) => ({
       ...event,

@@ -37,7 +37,9 @@ Next == ${next}
     writeFileSync(join(dir, 'Many.tla'), text);
     writeFileSync(join(dir, 'Many.cfg'), 'INIT Init\nNEXT Next\nCONSTANT Keys = {a, b, c}\n');
     writeFileSync(join(dir, 'log.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    run = await synod(['validate', 'log.ndjson', '--spec', 'Many.tla'], { cwd: dir });
+    run = await synod(['validate', 'log.ndjson', '--spec', 'Many.tla', '--allow', 'dropped-parameter'], {
+      cwd: dir,
+    });
   });
   return run as Run;
 }

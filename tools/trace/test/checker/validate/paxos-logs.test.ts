@@ -66,28 +66,22 @@ describe.each([
 ])('the decisions in %s', slow, (_, changes, args) => {
   it('must be chosen', async () => {
     for (const log of [early, two]) expect(await run(log, changes, ...args)).toMatch(/^exit 1\n.*:6: /);
-    expect(await run(good, changes, ...args, '--deny', 'no-decisions')).toMatch(/^exit 0/);
+    expect(await run(good, changes, ...args)).toMatch(/^exit 0(?!.*not checked: decisions)/s);
   });
 
   it('are listed if the mapping ignores them', async () => {
-    const output = await run(
-      two,
-      { ...changes, ...decidedAs({ ignore: true }) },
-      ...args,
-      '--deny',
-      'vacuous',
-    );
+    const output = await run(two, { ...changes, ...decidedAs({ ignore: true }) }, ...args);
     expect(output).toMatch(/^exit 0.*\nnot checked: decisions: the trace has none.*"step":false/s);
     expect(output).not.toContain('--spec');
   });
 });
 
-it('lists decisions that may take a step, or name no value', async () => {
+it('does not pass decisions that may take a step, and lists those that name no value', async () => {
   expect(await run(early, decidedAs(anyStep))).toMatch(
-    /^exit 0.*not checked: decisions: .*add "step": false/s,
+    /^exit 2.*not checked: decisions: .*add "step": false/s,
   );
   const empty = decidedAs({ step: false, derived: { chosen: { '#contains': [] } } });
-  expect(await run(early, empty, '--deny', 'no-decisions')).toMatch(/^exit 2.*the trace has none/s);
+  expect(await run(early, empty)).toMatch(/^exit 0.*the trace has none/s);
 });
 
 it('rejects a rule with both an action and "step"', async () => {
@@ -107,7 +101,7 @@ it('checks the decision of a slot in MultiPaxos, although an earlier slot is ope
       rule('decided', { step: false, derived: { 'Chosen($<slot>)': { '#set': ['$.value'] } } }),
     ],
   };
-  expect(await run(good, mapping, '--deny', 'no-decisions')).toMatch(/^exit 0/);
+  expect(await run(good, mapping)).toMatch(/^exit 0(?!.*not checked: decisions)/s);
   expect(await run(early, mapping)).toMatch(/^exit 1\nrun.log:6: /);
   expect(await run(oneVote, mapping)).toMatch(/^exit 0.*not checked: decisions: .*Chosen\(SLOT\)/s);
 });

@@ -30,7 +30,8 @@ function setUp(runs: Record<string, Files>, mapping?: object) {
     cwd,
     synod: (command: string) =>
       spawnSync(process.execPath, [main, ...command.split(' ')], { cwd, encoding: 'utf8' }),
-    validate: (options: ValidateTracesOptions) => validateTraces([join(cwd, 'runs')], { map, ...options }),
+    validate: (options: ValidateTracesOptions) =>
+      validateTraces([join(cwd, 'runs')], { map, allow: ['nothing-to-check'], ...options }),
   };
 }
 
@@ -59,7 +60,7 @@ const promise = (node: string) => [kitHeader, { action: 'Promise', params: { nod
 const promises: Files = { 'b.log': promise('b'), 'c.log': promise('c') };
 
 describe('a process that took no step', () => {
-  it('is named in the output of a strict pass', () => {
+  it('is named in the output of a pass', () => {
     const { synod } = setUp({ down: { ...ballotLogs('red'), 'n3.log': started } }, paxosMapping);
     expect(synod(`validate runs/down --together ${paxosOptions}`)).toMatchObject({
       status: 0,
@@ -87,10 +88,9 @@ describe('a process that took no step', () => {
     it.each(['panic: oh\n', '{"action":"Vo'])('does not overlook the line %j', async (line) => {
       const start = typeof silent === 'string' ? silent : `${JSON.stringify(silent[0])}\n`;
       expect((await check({ ...others, 'a.log': line })).verdict).toBe('could not tell');
-      const { verdict, executions } = await check({ ...others, 'a.log': start + line });
+      const { verdict } = await check({ ...others, 'a.log': start + line });
       const isTornKitLine = others === promises && line.startsWith('{');
-      const isListed = executions[0]?.unchecked?.some(({ waiver }) => waiver === 'skipped-lines') === true;
-      expect([verdict, isListed]).toEqual(isTornKitLine ? ['conforms', true] : ['could not tell', false]);
+      expect(verdict).toBe(isTornKitLine ? 'conforms' : 'could not tell');
     });
 
     it('does not pass with a line that matches no rule, or with another header', async () => {
@@ -151,7 +151,7 @@ describe('--per-directory', () => {
       all: { ...promises, 'a.log': promise('a') },
       down: { ...promises, 'a.log': '' },
     });
-    expect(synod('validate runs --per-directory').stdout).toMatch(
+    expect(synod('validate runs --per-directory --allow nothing-to-check').stdout).toMatch(
       /^not checked: .* \(in 1 of 2 runs: runs.down\)$/m,
     );
   });
@@ -203,7 +203,7 @@ it('ends a long table with the number of runs that failed, by rule', () => {
   const lastLine = (failing: Files): string | undefined => {
     const passing = Array.from({ length: 11 }, (_, i) => [`${i}.ndjson`, [header, promise]]);
     const { synod } = setUp({ all: { ...Object.fromEntries(passing), ...failing } });
-    return synod('validate runs/all').stdout.trimEnd().split('\n').at(-1);
+    return synod('validate runs/all --allow nothing-to-check').stdout.trimEnd().split('\n').at(-1);
   };
   const unfounded = [header, { action: 'Decide', params: ['a', 'red'] }];
   expect(

@@ -25,7 +25,7 @@ const steps: readonly (readonly [number, string, number])[] = [
   ...[1, 2, 3].map((level) => [level, 'Drain', 0] as const),
 ];
 const dot = (label: (text: string) => string): readonly string[] => [
-  'strict digraph DiskGraph {',
+  'doubted digraph DiskGraph {',
   'nodesep=0.35;',
   'subgraph cluster_graph {',
   'color="white";',
@@ -69,8 +69,9 @@ const notCompared =
   'parameters are not compared, because the graph\'s transitions have none. Use "synod export --spec MODULE.tla", which labels each transition with its parameters.';
 
 describe('a graph without parameters', () => {
-  it('warns once that parameters cannot be compared, and validates the rest', slow, async () => {
+  it('validates the rest if it is allowed not to compare them', slow, async () => {
     const { status, stdout, stderr } = await validate([
+      '--allow=skipped-lines',
       good,
       '--graph',
       graphWithoutParameters,
@@ -82,11 +83,11 @@ describe('a graph without parameters', () => {
     expect(status).toBe(0);
   });
 
-  it('is inconclusive with --strict, but a divergence still counts', slow, async () => {
+  it('is inconclusive otherwise, but a divergence still counts', slow, async () => {
     const wrong = write('wrong.ndjson', [header, '{"action":"Fill","params":{"n":2},"state":{"level":3}}']);
-    const strict = await validate([good, '--graph', graphWithoutParameters, '--tlc-output', tlcOutput]);
-    expect(strict.stderr).toBe(`synod: good.ndjson: ${notCompared}\n`);
-    expect({ status: strict.status, stdout: strict.stdout }).toEqual({ status: 2, stdout: '' });
+    const doubted = await validate([good, '--graph', graphWithoutParameters, '--tlc-output', tlcOutput]);
+    expect(doubted.stderr.split(notCompared)).toHaveLength(2);
+    expect({ status: doubted.status, stdout: doubted.stdout }).toEqual({ status: 2, stdout: '' });
     const both = await validate([wrong, good, '--graph', graphWithoutParameters, '--tlc-output', tlcOutput]);
     expect(both.status).toBe(1);
   });
@@ -115,7 +116,14 @@ describe('a graph with parameters', () => {
   });
 
   it('needs the module to compare parameters by name', slow, async () => {
-    const withoutNames = await validate([overflow, '--graph', graph, '--tlc-output', tlcOutput]);
+    const withoutNames = await validate([
+      '--allow=skipped-lines',
+      overflow,
+      '--graph',
+      graph,
+      '--tlc-output',
+      tlcOutput,
+    ]);
     expect(withoutNames.stderr).toBe(
       'synod: warning: over.ndjson: the parameters of Fill are not compared, because their names are unknown. Pass the module with --spec, or log them by position.\n',
     );
