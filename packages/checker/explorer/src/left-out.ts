@@ -43,7 +43,7 @@ export function actionsOutsideNext({ model, source: { config } }: Job): readonly
 }
 
 /** The cfg file may omit an invariant because it is too slow. This is about a second. */
-const maxTheoremWork = 2e9;
+const maxTheoremWork = 4e8;
 
 export function falseTheorems({ claims, model, config }: Job, { sample }: Search): readonly Doubt[] {
   const budget = maxTheoremWork / claims.length;
