@@ -101,8 +101,7 @@ describe('the search for a counterexample', () => {
 
   it.each([
     ['its limit of 500 states', modelFiles(counter, 'INVARIANT Inv')],
-    ['no initial state', modelFiles(counter.replace('x = 0', 'x \\in {}'), 'INVARIANT Inv')],
-    ['TLCSet', modelFiles(counter.replace('x + 1', 'x + 1 /\\ TLCSet("exit", TRUE)'), 'INVARIANT Inv')],
+    ['no states', modelFiles(counter.replace('x = 0', 'x \\in {}'), 'INVARIANT Inv')],
     ['after 2 steps: M.tla:5', modelFiles(counter.replace('x + 1', '<<1, 2>>[x + 1]'), 'INVARIANT Inv')],
   ])('is inconclusive, and names the open checks: %s', async (reason, files) => {
     const { verdict, summary, unchecked } = await findCounterexample(sourceOf(files), undefined, 500);
@@ -113,10 +112,11 @@ describe('the search for a counterexample', () => {
   it('says that it did not compare a PlusCal algorithm with its translation', async () => {
     const algorithm = '(* --algorithm A { variable x = 0; { skip } } *)';
     const translation = "\\* BEGIN TRANSLATION\nInit == x = 0\nNext == x' = x\n\\* END TRANSLATION";
-    expect(await findCounterexample(sourceOf(modelFiles(`${algorithm}\n${translation}`, '')))).toMatchObject({
-      verdict: 'passed',
-      unchecked: [{ kind: 'translation', status: 'waived' }],
-    });
+    const check = (cfg: string) =>
+      findCounterexample(sourceOf(modelFiles(`${algorithm}\n${translation}`, cfg)));
+    const unchecked = [{ kind: 'translation', waiver: 'no-translator' }];
+    expect(await check('')).toMatchObject({ verdict: 'inconclusive', unchecked });
+    expect(await check('\n\\* synod: allow no-translator')).toMatchObject({ verdict: 'passed', unchecked });
   });
 });
 

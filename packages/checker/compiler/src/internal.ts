@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export { isSkipWarning } from './builtins/skipping.js';
 export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
 export { findIgnoredInput, terminationOption } from './checklist/ignored-input.js';
 export { allowancesIn, checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
@@ -91,7 +90,7 @@ export { claimedInvariants, unusedActions } from './vacuity/left-out.js';
 export { decisiveSelfComparison } from './vacuity/never-false.js';
 export { type Probe, tautologies, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
-export { isAbstractInit, misplacedInvariant } from './vacuity/state-predicates.js';
+export { misplacedInvariant } from './vacuity/state-predicates.js';
 export { notSwitchedOff } from './vacuity/switched-off.js';
 export { withContext } from './values/context.js';
 export type { ConcreteValue } from './values/types.js';

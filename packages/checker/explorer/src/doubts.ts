@@ -37,12 +37,9 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
 }
 
 /** A state predicate under PROPERTY passes if it holds in all states too, because either meaning is then true. */
-function statePredicates(
-  { model: { lowered }, source, probes }: Job,
-  { search }: PhaseResults,
-): readonly Doubt[] {
+function statePredicates({ model: { lowered }, probes }: Job, { search }: PhaseResults): readonly Doubt[] {
   return lowered.properties.flatMap((property): readonly Doubt[] => {
-    const predicate = misplacedInvariant(property, lowered, source);
+    const predicate = misplacedInvariant(property, lowered);
     const { name } = property;
     const probe = probes.find(({ role, check }) => role === 'state predicate' && check.name === name);
     const failsLater = probe && search.witnessed?.has(probe.name);

@@ -137,7 +137,7 @@ function compileJob(request: Request): Job {
   // The result lists these later, when the time limit no longer applies.
   findIgnoredInput(modules, root, source.config);
   const lowered = lower(modules, root, config);
-  const probes = vacuityProbes(lowered, source);
+  const probes = vacuityProbes(lowered);
   const model = compileLowered(probes.length === 0 ? lowered : { ...lowered, probes }, {
     modules,
     root,

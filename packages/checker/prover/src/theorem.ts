@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
 import type { Check, Checklist } from '@synod/checklist/internal';
 import type { Span } from '@synod/compiler';
-import { isAbstractInit, type Theory } from '@synod/compiler/internal';
+import type { Theory } from '@synod/compiler/internal';
 import type { Config } from '@synod/tla';
 import { recordOutcome, theoremCheck } from './checklist.js';
 import type { CrossCheckResult, ProvableClaim } from './cross-check.js';
-import { type Diagnosis, placeOf, type Source, withRemedy } from './diagnose.js';
+import { type Diagnosis, placeOf, withRemedy } from './diagnose.js';
 import { UnsupportedError } from './encode/encoding.js';
 import { proveByInference } from './infer/infer.js';
 import { type Claim, splitTheorem } from './proof/claim.js';
@@ -69,7 +69,7 @@ export async function proveTheorem(
     ['failed', 'unknown', 'proved', 'not attempted'] as const
   ).flatMap((outcome) => results.filter((result) => result.outcome === outcome));
   recordOutcome(checklist, whole, worst);
-  if (worst.outcome === 'proved' && claims.every((claim) => isStatePredicate(session.source, claim))) {
+  if (worst.outcome === 'proved' && claims.every((claim) => isStatePredicate(session.source.theory, claim))) {
     const reason = `${claims.map(({ span }) => describeSpan(span)).join(', ')} is a state predicate, so it was proved only in the initial states. Put [] before it to prove an invariant`;
     checklist.remark(whole, 'initial-states-only', reason);
   }
@@ -90,12 +90,12 @@ export async function proveTheorem(
 }
 
 /** Whether a claim has the form `Spec => P`, which is usually a mistake for `Spec => []P`, unless P is an abstract Init. */
-function isStatePredicate(source: Source, claim: Claim): boolean {
+function isStatePredicate(theory: Theory, claim: Claim): boolean {
   if (claim.kind !== 'safety') return false;
   const { initial, always, steps } = claim.safety;
   return (
     always.length + steps.length === 0 &&
-    initial.some((part) => !isConstantLevel(source.theory, part) && !isAbstractInit(part, source))
+    initial.some((part) => !isConstantLevel(theory, part) && !theory.isAbstractInit(part))
   );
 }
 

@@ -18,8 +18,8 @@ Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)`;
 const proveWith = (theorems: string, cfg: string, options?: ProveOptions): Promise<ProofResult> =>
   proveFiles({ ...moduleFile('M', `${counter}\n${theorems}`), 'M.cfg': cfg }, options);
 
-const waivers = ({ unchecked = [] }: ProofResult): readonly unknown[] =>
-  unchecked.map(({ waiver }) => waiver);
+const uncheckedKinds = ({ unchecked = [] }: ProofResult): readonly unknown[] =>
+  unchecked.map(({ kind }) => kind);
 
 describe('a violation in the model of the cfg file', () => {
   test('overrules a proof before its result is reported', async () => {
@@ -62,15 +62,15 @@ describe('a true theorem is proved', () => {
   test.for([
     ['is for another specification', 'CONSTANT N = 3 SPECIFICATION Down', []],
     ['has very many states', 'CONSTANT N = 1000000000 SPECIFICATION Spec', []],
-    ['lists an invariant that fails', 'CONSTANT N = 3 SPECIFICATION Spec INVARIANT Small', ['needs-search']],
-    ['violates an ASSUME', 'CONSTANT N = 7 SPECIFICATION Spec', ['no-instance']],
-    ['violates a premise', 'CONSTANT N <- Back SPECIFICATION Spec', ['no-instance']],
-    ['overrides a definition', 'CONSTANT N = 4 Step <- Three SPECIFICATION Spec', ['no-instance']],
-    ['lacks a constant', 'SPECIFICATION Spec', ['no-instance']],
-    ['is malformed', 'CONSTANT N = {', ['no-instance']],
+    ['lists an invariant that fails', 'CONSTANT N = 3 SPECIFICATION Spec INVARIANT Small', ['invariant']],
+    ['violates an ASSUME', 'CONSTANT N = 7 SPECIFICATION Spec', ['search']],
+    ['violates a premise', 'CONSTANT N <- Back SPECIFICATION Spec', ['search']],
+    ['overrides a definition', 'CONSTANT N = 4 Step <- Three SPECIFICATION Spec', ['search']],
+    ['lacks a constant', 'SPECIFICATION Spec', ['search']],
+    ['is malformed', 'CONSTANT N = {', ['search']],
   ] as const)('if the cfg file %s', async ([, cfg, expected]) => {
     const result = await proveWith(theorem, `${cfg} CHECK_DEADLOCK FALSE`);
-    expect([result.verdict, waivers(result)]).toEqual(['proved', expected]);
+    expect([result.verdict, uncheckedKinds(result)]).toEqual(['proved', expected]);
   });
 });
 

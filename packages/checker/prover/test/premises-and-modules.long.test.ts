@@ -44,7 +44,7 @@ test('lists the theorems and the unproved assumptions of other modules, and a st
       'M',
       String.raw`CONSTANT N ASSUME N \in Int VARIABLE x
 Spec == x = 0 /\ [][FALSE]_x
-Bad == INSTANCE Mid WITH J <- -1
+Bad == INSTANCE Mid WITH J <- N
 Good(p) == INSTANCE Mid WITH J <- 1
 Direct == INSTANCE Abs WITH K <- N
 THEOREM Spec => Bad!A!Spec /\ Good(0)!A!Spec
@@ -59,11 +59,64 @@ Spec == x = 0 /\ [][x' = x + K]_x
 THEOREM Small == Spec => [](x < 2)`,
     ),
   });
-  expect(verdict).toBe('proved');
+  expect(verdict).toBe('unknown');
   expect(unchecked).toMatchObject([
     { name: 'Start of M', waiver: 'initial-states-only', reason: expect.stringContaining('M.tla:10') },
     { name: 'the theorem Small of Abs', waiver: 'other-module' },
-    { name: 'Bad!A!Positive (Abs.tla)', waiver: 'instance-assumption' },
+    { name: 'Bad!A!Positive (Abs.tla)', status: 'waived' },
     { waiver: 'no-steps' },
   ]);
+});
+
+const instance = moduleFile(
+  'Abs',
+  String.raw`CONSTANT K ASSUME K > 0 VARIABLE x
+Init == x = 0
+Spec == Init /\ [][x' = x + K]_x
+Natural == x >= 0`,
+);
+
+const withUnits = (units: string) => ({
+  ...moduleFile(
+    'M',
+    String.raw`VARIABLE x
+Up == x' = x + 1
+Stuck == x' = x /\ x' = x + 1
+Spec == x = 0 /\ [][Up]_x
+${units}`,
+  ),
+  ...instance,
+});
+
+test.for([
+  ['I == INSTANCE Abs WITH K <- 0 THEOREM Spec => []I!Natural', 'failed'],
+  ['I == INSTANCE Abs WITH K <- 0 THEOREM Spec => [](x >= 0)', 'proved'],
+  ['I(k) == INSTANCE Abs WITH K <- k THEOREM Spec => []I(1)!Natural', 'proved'],
+  ['I == INSTANCE Abs WITH K <- 1 THEOREM Spec => I!Init', 'proved'],
+  ['I == INSTANCE Abs WITH K <- 1 THEOREM Spec => I!Natural', 'unknown'],
+] as const)('%s is %s', async ([units, verdict]) => {
+  expect(await proveFiles(withUnits(units))).toMatchObject({ verdict });
+});
+
+test.for([
+  ['initial-states-only', 'Spec => x >= 0'],
+  ['no-steps', String.raw`x = 0 /\ [][FALSE]_x => [](x >= 0)`],
+  ['impossible-action', String.raw`x = 0 /\ [][Up \/ Stuck]_x => [](x \in Nat)`],
+] as const)('the doubt %s is allowed by the option or the cfg file', async ([doubt, formula]) => {
+  const files = withUnits(`THEOREM ${formula}`);
+  const line = String.raw`\* synod: allow ${doubt}`;
+  expect(await proveFiles(files)).toMatchObject({
+    verdict: 'unknown',
+    message: expect.stringContaining(line),
+  });
+  expect(await proveFiles(files, { allow: [doubt] })).toMatchObject({ verdict: 'proved' });
+  expect(await proveFiles({ ...files, 'M.cfg': line })).toMatchObject({ verdict: 'proved' });
+});
+
+test('warns about an allowance that a correct proof does not need', async () => {
+  const files = withUnits(String.raw`THEOREM Spec => [](x \in Nat)`);
+  expect(await proveFiles(files, { allow: ['no-steps'] })).toMatchObject({
+    verdict: 'proved',
+    unchecked: [{ waiver: 'unused-allowance' }],
+  });
 });

@@ -83,19 +83,19 @@ it('tells an impossible action from one that is unreachable or switched off', as
     desk(raw`${constants} Next == \E c \in Clerk : ${lines.map((text) => `(${text})`).join(' \\/\n')}
 THEOREM Init /\ [][Next]_at => [](OneAtATime /\ NoError)`),
   );
-  expect(result.verdict, result.message).toBe('proved');
+  expect(result.theorems).toMatchObject([{ outcome: 'proved' }]);
   expect(waiversByLine(result, lines)).toEqual(cases);
   expect(result.unchecked?.[0]?.reason).toContain('`at[c] = from` (Desk.tla, line 7) is always false');
 });
 
 it.each([
-  ['', 'unknown', [{ deniedWaiver: 'no-steps' }]],
+  ['', 'unknown', [{ waiver: 'no-steps' }]],
   ['c # d =>', 'proved', []],
 ])('notices if the assumptions leave no clerk: "%s"', async (premise, verdict, unchecked) => {
   const files = desk(raw`CONSTANT Badge
 ASSUME Badge \in [Clerk -> Nat] /\ \A c, d \in Clerk : ${premise} Badge[c] # Badge[d]
 THEOREM Spec => []OneAtATime`);
-  expect(await proveFiles(files, { deny: ['all'] })).toMatchObject({ verdict, unchecked });
+  expect(await proveFiles(files)).toMatchObject({ verdict, unchecked });
 });
 
 it('doubts the premise of an action property, also with recorded strategies', async () => {
@@ -113,7 +113,7 @@ it('lists the doubts as unknown if the run stops before them', async () => {
   const controller = new AbortController();
   const options = { signal: controller.signal, onResult: () => controller.abort() };
   const { unchecked } = await proveFiles(desk('THEOREM Spec => []OneAtATime'), options);
-  expect(unchecked).toMatchObject([{ waiver: 'vacuity-unknown' }]);
+  expect(unchecked).toMatchObject([{ kind: 'search', name: expect.stringContaining('vacuity') }]);
 });
 
 it('does not take an invariant that excludes errors for a type', async () => {
@@ -122,7 +122,7 @@ Count == n' = n + 1 /\ UNCHANGED errors
 Fail == n < 0 /\ errors' = errors \cup {n} /\ UNCHANGED n
 Handle == \E e \in errors : errors' = errors \ {e} /\ UNCHANGED n
 THEOREM n = 0 /\ errors = {} /\ [][Count \/ Fail \/ Handle]_<<n, errors>> => [](n >= 0 /\ errors = {})`;
-  expect(await proveFiles(moduleFile('M', body), { deny: ['all'] })).toMatchObject({
+  expect(await proveFiles(moduleFile('M', body))).toMatchObject({
     verdict: 'proved',
     unchecked: [{ waiver: 'never-enabled' }, { waiver: 'never-enabled' }],
   });
@@ -140,7 +140,9 @@ TypeOK == pc \in {"idle", "busy"} /\ n \in 0..1
 Avoids(label) == pc # label
 Next == n' = 1 - n /\ pc' = IF n > 1 THEN "error" ELSE IF n = 0 THEN "busy" ELSE "idle"
 THEOREM pc = "idle" /\ n = 0 /\ [][Next]_<<pc, n>> => [](TypeOK /\ (n + 1 = 2 => ${claim}))`;
-    expect(await proveFiles(moduleFile('M', body), { deny: ['all'] })).toMatchObject({ verdict });
+    expect(await proveFiles(moduleFile('M', body), { deny: ['unreached-premise'] })).toMatchObject({
+      verdict,
+    });
   },
 );
 
@@ -160,7 +162,8 @@ Invite(g) == invited' = invited \cup {g} /\ UNCHANGED inside
 Enter(g) == ${guard} /\ inside' = inside \cup {g} /\ UNCHANGED invited
 Next == \E g \in Guest : Invite(g) \/ Enter(g)
 THEOREM invited = {} /\ inside = {} /\ [][Next]_<<invited, inside>> => [](inside \subseteq invited)`;
-  expect(await proveFiles(moduleFile('Gate', body))).toMatchObject({ verdict: 'proved', unchecked });
+  const verdict = unchecked.length === 0 ? 'proved' : 'unknown';
+  expect(await proveFiles(moduleFile('Gate', body))).toMatchObject({ verdict, unchecked });
 });
 
 it.each([
@@ -191,7 +194,7 @@ THEOREM invited = {} /\ inside = {} /\ [][Next]_<<invited, inside>> => [](inside
     ...moduleFile('Spare', 'CONSTANTS N, F IsSpare(n) == n > N - F'),
   };
   expect(await proveFiles(files)).toMatchObject({
-    verdict: 'proved',
+    verdict: isListed ? 'unknown' : 'proved',
     unchecked: isListed ? [{ waiver: 'impossible-action' }] : [],
   });
 });

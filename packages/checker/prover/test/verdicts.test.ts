@@ -114,11 +114,11 @@ describe('the worst result decides', () => {
   });
 
   test.for([
-    [holds, []],
-    [raw`Spec => [](x <= 3) /\ <>(x = 4)`, ['liveness']],
-    ['Spec => x = 0', ['initial-states-only']],
-  ] as const)('%s is proved with the waivers %j', async ([formula, waivers]) => {
-    expect(await run([formula])).toMatchObject({ verdict: 'proved', waivers });
+    [holds, 'proved', []],
+    [raw`Spec => [](x <= 3) /\ <>(x = 4)`, 'proved', []],
+    ['Spec => x = 0', 'unknown', ['initial-states-only']],
+  ] as const)('%s is %s, with the doubts %j', async ([formula, verdict, waivers]) => {
+    expect(await run([formula])).toMatchObject({ verdict, waivers });
   });
 });
 

@@ -1,7 +1,7 @@
 // Decides the checks of a comparison, each from the result that shows that it ran.
 import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { Engine, Lowered } from '@synod/compiler';
-import type { Policy } from '@synod/compiler/internal';
+import { misplacedInvariant, type Policy } from '@synod/compiler/internal';
 import { engineAssumptions, modelChecklist, type OpenedModule } from '@synod/state-space/internal';
 import type { Verdict } from './compare-with-tlc.js';
 import type { Divergence } from './divergence.js';
@@ -47,11 +47,7 @@ export function evaluateChecks(
 ): EvaluatedResult {
   const assumptions = engineAssumptions(engine, spec);
   const result = explore();
-  const statePredicates = lowered.properties.filter(
-    ({ initial, always, steps, temporal }) =>
-      always.length + steps.length + temporal.length === 0 &&
-      initial.some((part) => !lowered.lowering.facts.isConstant(part)),
-  );
+  const statePredicates = lowered.properties.filter((property) => misplacedInvariant(property, lowered));
   const evaluated = {
     assumptions,
     invariants: names(engine.invariants),

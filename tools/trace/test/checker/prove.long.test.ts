@@ -58,11 +58,18 @@ describe('synod prove', { timeout: 120_000 }, () => {
     expect(existsSync(join(dir, 'Counter.proof.json'))).toBe(true);
   });
 
+  it('exits with 2 for a specification that takes no step, unless that is allowed', async () => {
+    const stuck = writeModule('Stuck', 'VARIABLE x\nTHEOREM x = 0 /\\ [][FALSE]_x => [](x >= 0)');
+    const stdout = expect.stringMatching(/synod: allow\s+no-steps[^]*inconclusive/);
+    expect(await prove(stuck)).toMatchObject({ status: 2, stdout });
+    expect(await prove(stuck, '--allow', 'no-steps')).toMatchObject({ status: 0 });
+  });
+
   it('lists the skipped liveness conjuncts in JSON', async () => {
     const { stdout } = await prove(counter, '--theorem', 'Safe', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       exitCode: 0,
-      unchecked: [{ kind: 'theorem', status: 'waived', waiver: 'liveness' }],
+      unchecked: [{ kind: 'theorem', status: 'waived', reason: 'liveness is not proved' }],
       modules: [{ theorems: [{ skipped: [{ formula: '<>(x >= N)', place: { line: 8 } }] }] }],
     });
   });

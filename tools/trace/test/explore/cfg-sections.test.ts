@@ -54,7 +54,9 @@ Fair == WF_x(Next)`;
     expect(status).toBe(2);
     expect(stdout).toMatch(/^not checked: property Ends: VIEW merges states/m);
     expect(stdout).toContain('  checked  properties Low\n');
-    expect(stderr).toBe('synod: M: all states explored, no violation found; not checked: property Ends');
+    expect(stderr).toBe(
+      'synod: M: inconclusive: all states explored, no violation found; not checked: property Ends',
+    );
   });
 
   it('do not hide a safety violation', async () => {

@@ -15,9 +15,9 @@ Moves == <>(n = 1)
 
 it.each([
   ['Unfair', 'StaysZero', 1, []],
-  ['Fair', 'StaysZero', 0, ['no-fair-behaviour', 'constraint']],
-  ['Fair', 'Moves', 0, ['no-fair-behaviour']],
-])('under a constraint, %s and %s exit with %i and the waivers %j', (spec, property, exitCode, waivers) =>
+  ['Fair', 'StaysZero', 2, ['no-fair-behaviour', 'constraint']],
+  ['Fair', 'Moves', 2, ['no-fair-behaviour']],
+])('under a constraint, %s and %s exit with %i and the remarks %j', (spec, property, exitCode, waivers) =>
   withFolder(async (dir) => {
     writeFileSync(join(dir, 'Counter.tla'), counter);
     writeFileSync(join(dir, 'Counter.cfg'), `SPECIFICATION ${spec} CONSTRAINT Bound PROPERTY ${property}`);

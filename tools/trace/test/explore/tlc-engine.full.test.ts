@@ -174,7 +174,10 @@ describe.skipIf(!hasTlc)('with TLC', () => {
       write(cwd, tree, 'INIT Init NEXT Next INVARIANT Late');
       expect(JSON.parse((await synod([...onTlc, '--json'], { cwd })).stdout)).toMatchObject({
         exitCode: 0,
-        unchecked: [{ waiver: 'vacuity-unknown' }, { waiver: 'beyond-cross-check' }],
+        unchecked: [
+          { kind: 'search', name: expect.stringContaining('vacuity') },
+          { kind: 'comparison', status: 'waived' },
+        ],
       });
     }));
 
@@ -378,7 +381,7 @@ Natural == n >= 0`;
         checked: { invariants: ['Gate'], properties: [], deadlock: true },
         unchecked: [
           ...['Settles', 'Rises'].map((name) => ({ name, status: 'undecided' })),
-          { waiver: 'vacuity-unknown' },
+          { kind: 'search', name: expect.stringContaining('vacuity') },
         ],
       });
       expect((await second.exit)[0]).toBe(0);

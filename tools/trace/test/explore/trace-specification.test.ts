@@ -165,8 +165,12 @@ describe('the unmatched record', () => {
       expect((await checkModel(spec)).counterexample).not.toHaveProperty('unmatched');
   });
 
-  it('is a warning if no check rejects it', async () => {
-    const { verdict, warnings } = await checkModel(door('', invalid));
+  it('is a violation even if no check rejects it, unless it is allowed', async () => {
+    expect(await checkModel(door('', invalid))).toMatchObject({
+      violation: { kind: 'unmatched', name: expect.stringMatching(/^Log\[\d]$/) },
+      counterexample: { unmatched: { line: 3 }, falseConditions: [{ text: 'open' }] },
+    });
+    const { verdict, warnings } = await checkModel(door('', invalid), { allow: ['unmatched-records'] });
     expect([verdict, warnings.join()]).toEqual([
       'holds',
       expect.stringContaining('a.ndjson:3 (false: open at'),
@@ -236,8 +240,8 @@ describe('synod explore', () => {
 
   it.each([
     [finishes, [], 1, /::error file=.*a\.ndjson,line=3,.*false: open/],
-    ['', [], 0, /::warning .*a\.ndjson:3/],
-    ['', ['--deny', 'unmatched-records'], 2, /::error .*a\.ndjson:3/],
+    ['', [], 1, /::error file=.*a\.ndjson,line=3,.*false: open/],
+    ['', ['--allow', 'unmatched-records'], 0, /::warning .*a\.ndjson:3/],
     ['INVARIANT Missing', [], 2, /::error .*Missing/],
   ])('has CI reports that agree with the exit code: %s %j', async (cfg, flags, code, annotation) => {
     const spec = door(cfg, invalid);

@@ -3,14 +3,12 @@ import type { ExploreFlags } from '../../src/checker/explore/flags.js';
 import { explore } from './in-process.js';
 
 const definitions = String.raw`Init == x = 0
-Never == x \in {}
 Next == x' = (x + 1) % 3
 Exits == Next /\ TLCSet("exit", TRUE)
 Low == x < 9
 Top == x = 2`;
 
 it.each<[string, string, Partial<ExploreFlags>, number]>([
-  ['no-states', 'INIT Never NEXT Next', {}, 0],
   ['exit', 'INIT Init NEXT Exits', {}, 0],
   ['simulation', 'INIT Init NEXT Next', { simulate: true, walks: 2 }, 0],
   ['option', 'INIT Init NEXT Next', { check: { invariants: false, refinement: true } }, 0],
@@ -31,7 +29,7 @@ it.each<[string, string, Partial<ExploreFlags>, number]>([
     expect(unchecked[0]).toEqual({
       kind: 'invariant',
       name: 'Low',
-      ...(cause === 'undecided' ? { status: cause } : { status: 'waived', waiver: cause }),
+      status: cause === 'undecided' ? cause : 'waived',
       reason: expect.any(String),
     });
   },

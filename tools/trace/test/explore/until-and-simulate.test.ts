@@ -37,11 +37,8 @@ describe('synod explore --until', () => {
     });
   });
 
-  it.each([
-    ['Low', 'Never may be reachable without CONSTRAINT'],
-    ['High', 'CONSTRAINT excludes every initial state, so nothing was checked'],
-  ])('exits with 1 and warns under CONSTRAINT %s', async (constraint, warning) => {
-    const { stdout } = await explore(definitions, `${cfg} CONSTRAINT ${constraint}`, {
+  it('exits with 1 and warns under a CONSTRAINT', async () => {
+    const { stdout } = await explore(definitions, `${cfg} CONSTRAINT Low`, {
       until: 'Never',
       json: true,
     });
@@ -50,7 +47,7 @@ describe('synod explore --until', () => {
       verdict: 'done',
       outcome: 'unreachable',
       says: 'M: Never is FALSE in every reachable state',
-      warnings: [warning],
+      warnings: ['Never may be reachable without CONSTRAINT'],
     });
   });
 
@@ -86,7 +83,7 @@ describe('synod explore --simulate', () => {
       outcome: 'walked',
       says: 'M: no violation found on random walks; the search was not exhaustive',
       checked: { invariants: [], properties: [] },
-      unchecked: ['Low', 'Live', 'the state space'].map((name) => ({ name, waiver: 'simulation' })),
+      unchecked: ['Low', 'Live', 'the state space'].map((name) => ({ name, status: 'waived' })),
       walks: { walks: 1000, states: 4000, seed: 0 },
     });
   });
@@ -108,11 +105,14 @@ describe('synod explore --simulate', () => {
   });
 });
 
-it('exits with 0 and warns if CONSTRAINT excludes every initial state', async () => {
-  const { status, stdout } = await explore(definitions, `${cfg} CONSTRAINT High`);
-  expect(status).toBe(0);
-  expect(stdout).toContain('warning  CONSTRAINT excludes every initial state');
-});
+it.each([{}, { until: 'Never' }, { simulate: true }, { simulate: true, duration: 600 }])(
+  'exits with 2 if CONSTRAINT excludes every initial state: %j',
+  async (flags) => {
+    const { status, stdout } = await explore(definitions, `${cfg} CONSTRAINT High`, flags);
+    expect(status).toBe(2);
+    expect(stdout).toContain('CONSTRAINT excludes every initial state');
+  },
+);
 
 it('suggests other commands if there are too many states', async () => {
   const { status, stdout } = await explore(definitions, cfg, { limit: 4 });

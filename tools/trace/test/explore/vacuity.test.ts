@@ -16,17 +16,18 @@ it('lists seven checks that cannot fail, each with its line', async () => {
     waiver: 'cannot-fail',
     reason: expect.stringContaining(`Bay.tla, line ${10 + index}`),
   }));
-  expect(await explore('Bay')).toMatchObject({ status: 0, unchecked });
-  expect(await explore('Bay', '--deny', 'vacuous')).toMatchObject({ status: 2 });
+  expect(await explore('Bay')).toMatchObject({ status: 2, unchecked });
+  expect(await explore('Bay', '--allow', 'cannot-fail')).toMatchObject({ status: 0 });
+  expect(await explore('Bay', '--allow', 'cannot-fail Misspelt')).toMatchObject({ status: 2 });
 });
 
 it.each([
-  ['vacuous', []],
-  ['all', ['Spec => []OneSpare']],
+  ['constraint', []],
+  ['false-theorem', ['Spec => []OneSpare']],
   ['never-enabled', ['Void']],
   ['suspicious', ['Void', 'SellPair']],
 ])('lists what the model leaves out, and --deny %s refuses %j', async (deny, denied) => {
-  const { status, unchecked } = await explore('Seats', '--deny', deny);
+  const { status, unchecked } = await explore('Seats', '--allow', 'false-theorem', '--deny', deny);
   expect(unchecked).toHaveLength(3);
   expect(unchecked.filter((check) => 'deniedWaiver' in check).map(({ name }) => name)).toEqual(denied);
   expect(status).toBe(denied.length === 0 ? 0 : 2);
@@ -37,16 +38,15 @@ it('lists three slips that hide the violation of an invariant', async () => {
   const names = ['SameIndex', 'SameName', 'Exists'];
   const options = names.flatMap((name) => ['--invariant', name]);
   const unchecked = names.map((name, index) => ({
-    name: `the claim of ${name}`,
-    waiver: 'never-false',
+    name,
+    waiver: 'cannot-fail',
     reason: expect.stringContaining(`Mirror.tla, line ${14 + index}`),
   }));
-  expect(await explore('Mirror', ...options, '--deny', 'all')).toMatchObject({ status: 0, unchecked });
-  expect(await explore('Mirror', ...options, '--deny', 'all,suspicious')).toMatchObject({ status: 2 });
+  expect(await explore('Mirror', ...options)).toMatchObject({ status: 2, unchecked });
 });
 
 it.each(['Keys', 'Pick'])('lists nothing for the correct model %s', async (name) => {
-  expect(await explore(name, '--deny', 'all,suspicious')).toEqual({ status: 0, unchecked: [] });
+  expect(await explore(name, '--deny', 'suspicious')).toEqual({ status: 0, unchecked: [] });
 });
 
 it.each([

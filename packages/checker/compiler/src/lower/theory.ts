@@ -30,6 +30,7 @@ import {
 import { liftDefinition, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { type Constant, newDefinition as newSyntaxDefinition, type Scope } from '../resolve/scope.js';
+import { isAbstractInit } from '../vacuity/state-predicates.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 import {
@@ -98,6 +99,8 @@ export interface Theory {
   parse(text: string): Promise<Formula>;
   /** Splits a property into its initial predicates, invariants, action properties and other temporal conjuncts. */
   split(formula: Formula): Property;
+  /** Whether a formula is the initial predicate of an instance's specification. */
+  isAbstractInit(formula: Formula): boolean;
   /** Whether a formula has a known pure liveness form. */
   isPureLiveness(formula: Formula): boolean;
   /** Whether, with these constants, a temporal premise is known to exclude no finite behaviour of `next`. */
@@ -184,6 +187,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
       return lower((units[0] as Statement).body, scope);
     },
     split: (body) => splitProperty({ name: 'the theorem', body }, lowering, variables.length),
+    isAbstractInit: (formula) => isAbstractInit(formula, lowering),
     isPureLiveness: (formula) => isPureLiveness(formula, lowering, variables.length),
     isMachineClosed: (premise, next, constants) =>
       isMachineClosed(

@@ -21,7 +21,7 @@ function edited(edits: readonly Edit[]): string {
   }, mail);
 }
 
-/** `passed`, `undecided` or the waiver, for a root module that extends the edited one. */
+/** `passed`, `undecided`, `waived` or the name of the remark, for a root module that extends the edited one. */
 async function outcome(edits: readonly Edit[], options?: LoadOptions): Promise<string | undefined> {
   const text = edited(edits);
   const dir = writeFiles({ 'Mail.tla': text, 'MC.tla': '---- MODULE MC ----\nEXTENDS Mail\n====' });
@@ -69,12 +69,7 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
     ],
     ['an edited translation without checksums', 'undecided', editTranslation, dropChecksums],
     ['an edited algorithm without checksums', 'undecided', swapNames, dropChecksums],
-    [
-      'an edited translation without its marker',
-      'no-translator',
-      editTranslation,
-      [/.*BEGIN TRANSLATION.*/, ''],
-    ],
+    ['an edited translation without its marker', 'waived', editTranslation, [/.*BEGIN TRANSLATION.*/, '']],
     ['fairness that an option may have added', 'translation-differs', ['fair process (w', 'process (w']],
     [
       'fairness that a recorded option adds',
@@ -102,11 +97,12 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
 
 describe('without the translator', () => {
   it.each<[string, string, ...Edit[]]>([
-    ['no edit', 'no-translator'],
-    ['swapped names', 'no-translator', swapNames],
+    ['no edit', 'waived'],
+    ['no checksums', 'no-translator', dropChecksums],
+    ['swapped names', 'no-translator', swapNames, dropChecksums],
     ['a changed number', 'undecided', ['while (i < 2)', 'while (i < 3)']],
     ['an edited translation', 'undecided', editTranslation],
-    ['no translation', 'no-translator', [/\\\* BEGIN[^]*END TRANSLATION/, '']],
+    ['no translation', 'waived', [/\\\* BEGIN[^]*END TRANSLATION/, '']],
   ])('%s: %s', async (_, expected, ...edits) => {
     vi.stubEnv('TLA2TOOLS_JAR', '');
     vi.stubEnv('SYNOD_CACHE', writeFiles({}));

@@ -139,6 +139,6 @@ describe('the first line of a translation', () => {
     '\\* Begin transaction',
     '\\* Begin translation of the second version, edited',
   ])('opts out of the comparison if it is replaced by "%s"', async (marker) => {
-    expect((await status(marker))?.type).toBe('not-compared');
+    expect((await status(marker))?.type).toBe('out-of-scope');
   });
 });

@@ -9,7 +9,7 @@ import { reachableFormulas } from '../ir/used-formulas.js';
 import type { Lowering } from '../lower/environment.js';
 import { splitProperty, withUsedDefinitions } from '../lower/specification.js';
 import { asFormula, type Condition, conditionsOf, isBuiltin, isWrittenBoolean } from './conditions.js';
-import { isAbstractInit, misplacedInvariant, type Source } from './state-predicates.js';
+import { misplacedInvariant, withoutAbstractInit } from './state-predicates.js';
 import { changedBy } from './switched-off.js';
 import { misspellings } from './unknown-strings.js';
 
@@ -49,7 +49,7 @@ interface Signs {
 const maxConditionsPerPart = 100;
 
 /** The probes of a model. Those that share a name need only one witness between them. */
-export function vacuityProbes(lowered: Lowered, source: Source): readonly Probe[] {
+export function vacuityProbes(lowered: Lowered): readonly Probe[] {
   const { properties, lowering } = lowered;
   const parts = partsOfChecks(lowered);
   const changed = lazily(() => new Set(lowered.next && changedBy(lowered.next)));
@@ -65,7 +65,7 @@ export function vacuityProbes(lowered: Lowered, source: Source): readonly Probe[
   };
   return [
     ...properties.flatMap((property) => stepProbes(property, lowering, signs)),
-    ...properties.flatMap((property) => predicateProbes(property, lowered, source)),
+    ...properties.flatMap((property) => predicateProbes(property, lowered)),
     ...parts.flatMap((part) => conditionProbes(part, lowering, signs)),
     // A second evaluation would repeat a side effect.
   ].filter((probe) => conjunctsOf(probe).every((part) => !lowering.facts.hasEffects(part)));
@@ -126,10 +126,10 @@ function partsOf(body: Formula, isTemporal: boolean, { facts }: Lowering): Omit<
 }
 
 /** `[]P` for a property P that is a state predicate. Unlike the others, the model should not violate it. */
-function predicateProbes(property: Property, lowered: Lowered, source: Source): readonly Probe[] {
-  const subject = misplacedInvariant(property, lowered, source);
+function predicateProbes(property: Property, lowered: Lowered): readonly Probe[] {
+  const subject = misplacedInvariant(property, lowered);
   if (subject === undefined) return [];
-  const always = property.initial.filter((part) => !isAbstractInit(part, source));
+  const always = property.initial.flatMap((part) => withoutAbstractInit(part, lowered.lowering));
   const check = { kind: 'property', name: property.name } as const;
   const name = `[]${property.name}`;
   return [

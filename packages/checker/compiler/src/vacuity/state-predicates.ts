@@ -1,32 +1,37 @@
 // A state predicate under PROPERTY is about the initial states, which is usually a mistake for an invariant.
 import type { Formula } from '../ir/formula.js';
 import type { Lowered, Property } from '../ir/model.js';
+import type { Lowering } from '../lower/environment.js';
 import { type Expression, type Span, subexpressions } from '../parse/syntax.js';
-import { link } from '../resolve/link.js';
-import type { Modules } from '../resolve/load-modules.js';
-import type { Scope } from '../resolve/scope.js';
-
-export interface Source {
-  readonly modules: Modules;
-  readonly root: string;
-}
+import type { DefinitionEntity, Scope } from '../resolve/scope.js';
 
 /** The conjunct of a property that seems meant for all states, if the property is only about the initial ones. */
 export function misplacedInvariant(
   { name, initial, always, steps, temporal }: Property,
   { lowering, invariants }: Lowered,
-  source: Source,
 ): Formula | undefined {
   if (always.length + steps.length + temporal.length > 0) return undefined;
   if (invariants.some((invariant) => invariant.name === name)) return undefined;
-  return initial.find((part) => !lowering.facts.isConstant(part) && !isAbstractInit(part, source));
+  return initial.find((part) => !lowering.facts.isConstant(part) && !isAbstractInit(part, lowering));
+}
+
+/** The conjuncts of a formula, other than the initial predicates of instances. */
+export function withoutAbstractInit(formula: Formula, lowering: Lowering): readonly Formula[] {
+  const [parts, conjuncts] = [new Set([formula]), [] as Formula[]];
+  for (const part of parts) {
+    if (isAbstractInit(part, lowering)) continue;
+    if (part.op === 'call' && part.arguments.length === 0) parts.add(part.definition.body);
+    else if (part.op === 'and') for (const item of part.items) parts.add(item);
+    else conjuncts.push(part);
+  }
+  return conjuncts;
 }
 
 /** Whether a formula is the initial predicate of an instance's specification, or a part of it. */
-export function isAbstractInit(formula: Formula, { modules, root }: Source): boolean {
-  const scopes = link(modules, root).scope.context.instances.flatMap((instance) => [
-    ...instance.scopes.values(),
-  ]);
+export function isAbstractInit(formula: Formula, { names }: Lowering): boolean {
+  // Every scope knows all instances of the specification.
+  const entity = names.keys().find((other): other is DefinitionEntity => other.type === 'definition');
+  const scopes = (entity?.scope.context.instances ?? []).flatMap((instance) => [...instance.scopes.values()]);
   const predicates = scopes.flatMap(initialPredicates);
   const isInitial = (part: Formula, callers: readonly Formula[] = []): boolean => {
     if (predicates.some((span) => encloses(span, part.span))) return true;

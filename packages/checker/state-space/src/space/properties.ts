@@ -1,5 +1,5 @@
 import type { Engine, Lowered } from '@synod/compiler';
-import { isPureLiveness, readsTlcGet } from '@synod/compiler/internal';
+import { isPureLiveness, misplacedInvariant, readsTlcGet } from '@synod/compiler/internal';
 import { EvaluationError, InputError } from '@synod/tla';
 import { monitorOf } from './progression.js';
 import type { SpaceProperty } from './state-space.js';
@@ -44,16 +44,16 @@ export function engineProperties(
 }
 
 function temporalParts(
-  { name, span, initial, always, steps, temporal }: Lowered['properties'][number],
+  property: Lowered['properties'][number],
   engine: Engine,
-  { lowering, invariants }: Lowered,
+  lowered: Lowered,
   words: (state: number) => Int32Array,
 ): Pick<SpaceProperty, 'monitor' | 'remainder'> {
+  const { name, span, initial, always, steps, temporal } = property;
+  const { lowering } = lowered;
   const place = `${span.file}, line ${span.line}`;
   if (temporal.length === 0) {
-    const isStatePredicate =
-      always.length + steps.length === 0 && initial.some((part) => !lowering.facts.isConstant(part));
-    if (!isStatePredicate || invariants.some((invariant) => invariant.name === name)) return {};
+    if (misplacedInvariant(property, lowered) === undefined) return {};
     const reason = `it is a state predicate (${place}), so it was checked only in the initial states. List it under INVARIANT, or write []${name}`;
     return { remainder: { waiver: 'initial-states-only', reason } };
   }
