@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option, type ParseOptionsResult } from 'commander';
-import { reportRequest } from './checker/reports/request.js';
+import { prepareReports } from './checker/reports/request.js';
 import { commonCommands, findCommandName, summaries, versionFlags } from './command-table.js';
 import { rejectLostOptions } from './terminal/arguments.js';
 import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
@@ -29,7 +29,11 @@ class RootCommand extends Command {
 
   constructor(name: string) {
     super(name);
-    this.hook('preAction', () => this.#prepareReports());
+    this.hook('preAction', async (_, command) => {
+      // An isolated task does this itself, once a signal can be reported.
+      const isIsolated = this.getOptionValue('mayIsolate') === true && /^(?:check|explore)$/.test(command.name());
+      if (!isIsolated) await prepareReports(this.#args);
+    });
     this.on('option:version', () => this.#rejectOtherMeanings());
   }
 
@@ -45,13 +49,6 @@ class RootCommand extends Command {
     const hasCommand = findCommandName(this.#args) !== undefined;
     if (versionFlags.includes(flag) || (flag === '-v' && !hasCommand)) return;
     throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
-  }
-
-  async #prepareReports(): Promise<void> {
-    const request = reportRequest(this.#args);
-    if (request === undefined || request.files.length === 0) return;
-    (await import('./checker/reports/output-files.js')).assertOutputs(request);
-    (await import('./checker/reports/no-result.js')).beginReports(request, 'finished');
   }
 }
 

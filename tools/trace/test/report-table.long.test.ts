@@ -169,7 +169,7 @@ describe.each([
   ['an unknown option', 'check good.ndjson --spec Stock.tla --stritc', 2, ['--stritc'], ''],
   [
     'a swallowed option',
-    'validate twice.ndjson --spec Stock.tla --cfg --invariants',
+    'validate twice.ndjson --spec Stock.tla --cfg --together',
     2,
     ['--cfg needs a file name'],
     '',
@@ -179,13 +179,6 @@ describe.each([
     'check Stock.tla --cfg Stock.cfg --cfg Kept.cfg',
     2,
     ['overrides --cfg Stock.cfg'],
-    '',
-  ],
-  [
-    'a denied override',
-    'validate good.ndjson --spec Broken.tla --spec Stock.tla --deny overridden-option',
-    2,
-    ['--spec Broken.tla'],
     '',
   ],
   ['a timeout', 'check Slow.ndjson --spec Slow.tla --timeout 0.2', 2, ['timed out'], ''],
@@ -254,21 +247,10 @@ it.each([
   'drive --spec Bit.tla -- node bit.mjs',
   'coverage Bit.ndjson --spec Bit.tla',
   'prove Bit.tla --invariant IsBit',
-])('synod %s lists an overridden cfg file, and keeps its exit code', slow, async (call) => {
-  const cfgs = ['--cfg', 'Stock.cfg', '--cfg', 'Bit.cfg'];
-  const line = 'not checked: --cfg Stock.cfg: overridden by --cfg Bit.cfg';
-  const run = await synod(withReports(call, ...cfgs), { cwd: dir });
-  expect(run).toMatchObject({ status: 0, stdout: expect.stringContaining(line) });
-  expect(read('report.xml')).toContain(line);
-  const denied = await synod(withReports(call, ...cfgs, '--deny', 'overridden-option', '--json'), {
-    cwd: dir,
-  });
-  expect(denied.status).toBe(2);
-  expect(JSON.parse(denied.stdout)).toMatchObject({
-    exitCode: 2,
-    unchecked: expect.arrayContaining([expect.objectContaining({ deniedWaiver: 'overridden-option' })]),
-  });
-  expect(read('report.xml')).toContain('<error ');
+])('synod %s refuses a second cfg file', slow, async (call) => {
+  const run = await synod(withReports(call, '--cfg', 'Stock.cfg', '--cfg', 'Bit.cfg'), { cwd: dir });
+  expect(run.status).toBe(2);
+  expect(read('report.xml')).toContain('--cfg Bit.cfg overrides --cfg Stock.cfg');
 });
 
 describe('a signal', () => {

@@ -181,7 +181,7 @@ function compareStatistics(
   const actual = statisticsOf(outcome);
   const hasSameCounts = actual.distinct === expected.distinct && actual.generated === expected.generated;
   if (hasSameCounts && (!isDepthExact || actual.depth === expected.depth)) return undefined;
-  return `TLC reported ${formatStatistics(actual)} (distinct / generated / depth), expected ${formatStatistics(expected)}: fix the model, or update its counts in specs/models.json; "synod check ${model} --tlc" shows where the TypeScript transcription differs`;
+  return `TLC reported ${formatStatistics(actual)} (distinct / generated / depth), expected ${formatStatistics(expected)}: fix the model, or update its counts in specs/models.json; "synod conform ${model} --tlc" shows where the TypeScript transcription differs`;
 }
 
 /** Checks that the action instances together yield the same state counts as Next. */

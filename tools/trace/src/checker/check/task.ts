@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { finishCheck } from '../../terminal/conclusion.js';
 import type { ExploreFlags } from '../explore/flags.js';
 import type { Plan } from '../models/plan.js';
+import { prepareReports } from '../reports/request.js';
 import type { ValidateOptions } from '../validate/options.js';
 
 /** It is plain data, so that another thread or process can run it. */
@@ -46,7 +47,8 @@ export async function runTask(task: Task): Promise<number> {
 }
 
 /** Runs a task that was planned elsewhere. The remedies for its errors read the command, so that gets its values back. */
-export function resumeTask(task: Task, synod: Command): Promise<number> {
+export async function resumeTask(task: Task, synod: Command): Promise<number> {
+  await prepareReports(process.argv.slice(2));
   const command = synod.commands.find((one) => one.name() === task.command) as Command;
   command.args = [...task.operands];
   const values = { cfg: task.forModels.config, ...task.forTraces };

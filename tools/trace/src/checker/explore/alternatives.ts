@@ -25,7 +25,7 @@ export function alternatives({ result, source, search, flags }: Report): readonl
   const [file, cfg] = [quote(source.file), quote(source.cfg)];
   const model = [
     `synod check ${file}`,
-    ...(cfg === file.replace(/\.tla$/i, '.cfg') ? [] : [`--cfg ${cfg}`]),
+    ...(flags.config === undefined ? [] : [`--cfg ${cfg}`]),
     ...(flags.constant ?? []).map((text) => `--constant ${shellQuote(text)}`),
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
   ].join(' ');

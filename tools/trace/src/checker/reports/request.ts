@@ -5,7 +5,7 @@ export type OutputFlag = '--junit' | '--html' | '--out' | '--picture' | '--save-
 
 /** The commands that report to CI, with the options that name their output files. */
 const outputFlags: ReadonlyMap<string | undefined, readonly OutputFlag[]> = new Map([
-  ['check', ['--junit', '--html']],
+  ['check', ['--junit', '--html', '--save-trace']],
   ['explore', ['--junit', '--html', '--save-trace']],
   ['validate', ['--junit', '--html']],
   ['conform', ['--junit']],
@@ -55,4 +55,12 @@ function valuesOf(flag: string, words: readonly string[]): readonly string[] {
 export interface EarlyFinding {
   readonly type: 'finding';
   readonly text: string;
+}
+
+/** Refuses an output that would overwrite an input, and marks the reports as unfinished. */
+export async function prepareReports(args: readonly string[]): Promise<void> {
+  const request = reportRequest(args);
+  if (request === undefined || request.files.length === 0) return;
+  (await import('./output-files.js')).assertOutputs(request);
+  (await import('./no-result.js')).beginReports(request, 'finished');
 }

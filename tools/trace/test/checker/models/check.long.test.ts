@@ -71,8 +71,9 @@ describe('a folder of models', () => {
     expect(stdout).toMatch(/\n\n2 failed, 1 passed, 3 total\n$/);
   });
 
-  it('one module is one model, with the JSON of explore', async () => {
-    const { json, cwd } = await check(specs, 'specs/Dock.tla --junit reports/dock.xml');
+  it('a module stands for all its cfg files, and with --cfg it is one model', async () => {
+    expect((await check(specs, 'specs/Dock.tla')).status).toBe(1);
+    const { json, cwd } = await check(specs, 'specs/Dock.tla --cfg specs/Dock.cfg --junit reports/dock.xml');
     expect(json).toMatchObject({ exitCode: 0, model: 'Dock' });
     expect(read(cwd, 'reports/dock.xml')).toContain('tests="1" failures="0"');
   });
@@ -126,10 +127,12 @@ describe('a folder of models', () => {
     expect((await check({ ...dock, [name]: content }, '.')).status).toBe(status);
   });
 
-  it('lists an ITF trace, which names no module', async () => {
+  it('doubts an ITF trace, which names no module', async () => {
     const itf = JSON.stringify({ '#meta': { format: 'ITF' }, vars: ['x'], states: [{ x: 0 }] });
     const { json } = await check({ ...dock, 'run.itf.json': itf, 'package.json': '{"name":"x"}' }, '.');
-    expect(json).toMatchObject({ exitCode: 0, ignoredFiles: ['run.itf.json'] });
+    expect(json).toMatchObject({ exitCode: 2, ignoredFiles: ['run.itf.json'], unchecked: [{ waiver: 'left-out' }] });
+    for (const option of ['--allow left-out', '--exclude run.itf.json'])
+      expect((await check({ ...dock, 'run.itf.json': itf }, `. ${option} --deny suspicious`)).status).toBe(0);
   });
 
   it('a nearer module does not hide one with the exact name', async () => {
@@ -178,12 +181,15 @@ describe('a folder of models', () => {
     ['specs empty', 'no cfg file or trace in empty'],
     ['specs --cfg specs/Dock.cfg', '--cfg applies to modules that you name'],
     ['specs --save-trace out.ndjson', '--save-trace'],
-    ['specs/Dock.tla extra', `arguments for 'check'`],
+    ['specs/Dock.tla extra', 'extra is no module, cfg file or directory'],
     ['specs/Dock.tla --zzz', 'synod check --help'],
     ['run.ndjson --zzz', 'synod check --help'],
-    ['specs', '--strict does not apply to models'],
+    ['specs --strict', 'that is always checked'],
+    ['--json', 'missing required argument'],
+    ['MCPaxosTiny', 'synod conform MCPaxosTiny'],
+    ['run.ndjson --workers 2', '--workers is for models'],
     ['specs --fresh', '--fresh does not apply to models'],
-    ['specs --tlc', '--tlc does not apply to models'],
+    ['specs --tlc', 'synod conform --tlc'],
     ['specs --duration 3', '--duration requires --simulate'],
     ['specs --walks 3', '--walks requires --simulate'],
     ['specs --junit specs/Dock.cfg/out.xml', 'cannot write the report'],
@@ -302,7 +308,7 @@ describe('an expected violation', () => {
     unchecked: [2, 'deadlock', `${counting('Stops')} CHECK_DEADLOCK FALSE`],
   };
 
-  it.each(['', ' --continue', ' --deny vacuous'])('is the only way to pass%s', async (option) => {
+  it.each(['', ' --continue'])('is the only way to pass%s', async (option) => {
     const entries = Object.entries(cases).map(([name, row]) => [`C_${name}.cfg`, row]);
     const files = Object.fromEntries(entries.map(([file, [, name, cfg]]) => [file, expecting(name, cfg)]));
     const { codes } = await check({ 'C.tla': counter, ...files }, `. --limit 100${option}`);
@@ -313,8 +319,8 @@ describe('an expected violation', () => {
     ['check', 'expect Small', 'Small', 0],
     ['check', 'expect Natural', 'Natural', 1],
     ['check', 'expct Natural', 'Natural', 2],
-    ['explore', 'expect Small', 'Small', 1],
-    ['explore', 'expect Natural', 'Natural', 0],
+    ['explore', 'expect Small', 'Small', 0],
+    ['explore', 'expect Natural', 'Natural', 1],
   ])('%s of one module with "%s"', (command, directive, invariant, status) => {
     const cwd = writeFiles({
       'C.tla': counter,
@@ -350,7 +356,7 @@ describe('a folder of traces', () => {
     [{ 'b/Dock.tla': dock['Dock.tla'], 'b/README.md': '' }, 2],
   ])('counts a directory without a trace as a run that wrote nothing: %j', async (extra, status) => {
     const files = { ...specs, 'a/run.ndjson': trace('Dock', 'Hail'), 'a/node.cfg': '', ...extra };
-    expect((await check(files, '. --per-directory --spec specs/Dock.tla')).status).toBe(status);
+    expect((await check(files, '. --per-directory --no-models --spec specs/Dock.tla')).status).toBe(status);
   });
 
   it.each([
