@@ -31,7 +31,8 @@ class RootCommand extends Command {
     super(name);
     this.hook('preAction', async (_, command) => {
       // An isolated task does this itself, once a signal can be reported.
-      const isIsolated = this.getOptionValue('mayIsolate') === true && /^(?:check|explore)$/.test(command.name());
+      const isIsolated =
+        this.getOptionValue('mayIsolate') === true && /^(?:check|explore)$/.test(command.name());
       if (!isIsolated) await prepareReports(this.#args);
     });
     this.on('option:version', () => this.#rejectOtherMeanings());

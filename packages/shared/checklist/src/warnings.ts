@@ -24,7 +24,7 @@ export const warnings = {
     "the PlusCal translation differs from the translator's output only as its options can",
   /** `prove`: an extended or instantiated module has theorems. They are neither proved nor used. Prove each module. */
   'other-module': 'only the theorems of the given module are proved; run "synod prove" on each module',
-  /** A module among the arguments has no cfg file, or a file beside a followed log may continue it. */
+  /** A [file is left out](ci-details.md#files-that-are-left-out) that need not be an input, or a file beside a followed log may continue it. */
   'unread-files':
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
   /** Files that hold different processes and overlap in time were checked as separate runs. If they are one run, pass `--together`. */

@@ -12,11 +12,11 @@ type Content = 'trace' | 'empty' | 'unreadable' | 'document' | 'headless' | 'dam
 /**
  * Finds the traces among a repository's files: those with Synod's header. An empty file counts too if it has the extension
  * of traces, and so does an empty or unreadable one with that of a trace beside it.
- * `ignored` are the other files that might have been meant as traces.
+ * `ignored` are the other files with events, and `neighbours` those that could be logs only by their place and extension.
  */
 export async function selectTraces(
   files: readonly string[],
-): Promise<Record<'traces' | 'ignored', readonly string[]>> {
+): Promise<Record<'traces' | 'ignored' | 'neighbours', readonly string[]>> {
   const contents = new Map<string, Content>();
   for (const file of files) if (mayBeTrace(file)) contents.set(file, await inspect(file));
   const intact = files.filter((file) => contents.get(file) === 'trace');
@@ -24,6 +24,7 @@ export async function selectTraces(
   const dirs = new Set(intact.map((file) => dirname(file)));
   const traces: string[] = [];
   const ignored: string[] = [];
+  const neighbours: string[] = [];
   for (const file of files) {
     const isBesideTrace = dirs.has(dirname(file));
     const mayBeRotated = isBesideTrace && (tryStat(file)?.isFile() ?? true);
@@ -36,12 +37,12 @@ export async function selectTraces(
       content === 'document' ||
       content === 'headless' ||
       content === 'damaged' ||
-      hasTraceExtension(file) ||
-      (isBesideTrace && mayBeTrace(file))
+      hasTraceExtension(file)
     )
       ignored.push(file);
+    else if (isBesideTrace && mayBeTrace(file)) neighbours.push(file);
   }
-  return { traces, ignored };
+  return { traces, ignored, neighbours };
 }
 
 async function inspect(file: string): Promise<Content> {

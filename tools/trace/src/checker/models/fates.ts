@@ -70,7 +70,7 @@ export function fatesOf(
       // A module alone asks for no check, and neither does a file that the arguments do not hold.
       ...remarkOn(
         { kind: 'cfg', name: entry.file },
-        isGiven(entry) && !isModule(entry.file) ? 'left-out' : 'unread-files',
+        isGiven(entry) && !isModule(entry.file) && entry.hasNoEvents !== true ? 'left-out' : 'unread-files',
         tracesOnly
           ? `with ${tracesOnly}, no model is checked. Pass it to --models, or use "synod validate" for only the traces`
           : entry.reason,

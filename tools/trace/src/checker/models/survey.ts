@@ -49,6 +49,8 @@ export interface Found extends Entry {
   /** An argument names or contains it, or else it lies beside a named module, or a directory below one. */
   readonly origin: 'named' | 'contained' | 'beside' | 'below';
   readonly isExcluded: boolean;
+  /** Set for a file among the logs in which no event was seen, such as a package.json. */
+  readonly hasNoEvents?: boolean;
 }
 
 export interface FoundCfg extends Found {
@@ -237,11 +239,14 @@ async function tracesOf(listing: readonly Found[]): Promise<Pick<Files, 'traces'
   );
   const hasModels = listing.some(({ file }) => isModule(file) || isCfg(file));
   if (!hasModels || others.size === 0) return { traces: [...others.values()], logs: [] };
-  const { traces, ignored } = await (await import('@synod/validate/internal')).selectTraces([
+  const { traces, ignored, neighbours } = await (await import('@synod/validate/internal')).selectTraces([
     ...others.keys(),
   ]);
   const entryOf = (file: string): Found => others.get(file) as Found;
-  return { traces: traces.map(entryOf), logs: ignored.map(entryOf) };
+  return {
+    traces: traces.map(entryOf),
+    logs: [...ignored.map(entryOf), ...neighbours.map((file) => ({ ...entryOf(file), hasNoEvents: true }))],
+  };
 }
 
 /** A pipe can be read only once, so it is left to the job. */

@@ -130,7 +130,11 @@ describe('a folder of models', () => {
   it('doubts an ITF trace, which names no module', async () => {
     const itf = JSON.stringify({ '#meta': { format: 'ITF' }, vars: ['x'], states: [{ x: 0 }] });
     const { json } = await check({ ...dock, 'run.itf.json': itf, 'package.json': '{"name":"x"}' }, '.');
-    expect(json).toMatchObject({ exitCode: 2, ignoredFiles: ['run.itf.json'], unchecked: [{ waiver: 'left-out' }] });
+    expect(json).toMatchObject({
+      exitCode: 2,
+      ignoredFiles: ['run.itf.json'],
+      unchecked: [{ waiver: 'left-out' }],
+    });
     for (const option of ['--allow left-out', '--exclude run.itf.json'])
       expect((await check({ ...dock, 'run.itf.json': itf }, `. ${option} --deny suspicious`)).status).toBe(0);
   });
