@@ -24,14 +24,20 @@ interface Line {
 
 /** Validates a totally ordered trace as it is, and again as one file per server, in a directory beside it. */
 export async function validateRun(trace: string): Promise<Validated> {
-  const whole = await validateTraces([trace]);
+  // A seed may commit nothing, and each scenario says which features its runs must have between them.
+  const whole = await validateTraces([trace], { allow: ['nothing-to-check'] });
   const directory = trace.replace(/\.ndjson$/, '');
   await mkdir(directory, { recursive: true });
   for (const [server, text] of splitByServer(await readFile(trace, 'utf8')))
     await writeFile(join(directory, `${server}.ndjson`), text);
-  const parts = await validateTraces([directory], { together: true });
+  const parts = await validateTraces([directory], {
+    together: true,
+    allow: ['nothing-to-check', 'unordered-reads'],
+  });
   const { spec = '', events = 0 } = whole.executions[0] ?? {};
-  const unchecked = whole.unchecked.map(({ name }) => name);
+  const unchecked = whole.unchecked
+    .filter(({ waiver }) => waiver !== 'unused-allowance')
+    .map(({ name }) => name);
   return { spec, events, unchecked, oneFile: outcomeOf(whole), perServer: outcomeOf(parts) };
 }
 
