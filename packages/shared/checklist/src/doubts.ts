@@ -5,7 +5,7 @@
 export const doubts = {
   /** The model has no states. */
   'no-states': 'the model has no states',
-  /** The check is true by its form, or every violation needs a condition that never occurs. See [Vacuous passes](vacuity.md). */
+  /** The check is true by its form, compares a value with itself, or every violation needs a condition that never occurs. See [Vacuous passes](vacuity.md). */
   'cannot-fail': 'it cannot fail in this model',
   /**
    * Every temporal property holds in a model that has no fair behaviour. Usually a constraint ends each behaviour while
@@ -18,13 +18,13 @@ export const doubts = {
   'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
   /** A theorem claims an invariant that the cfg file omits, and that is false in a reachable state. */
   'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
-  /** An action uses an operator such as `RandomElement`, so an exhaustive search saw only one of its outcomes. */
+  /** An action or the initial predicate uses an operator such as `RandomElement`, so an exhaustive search saw only one of its outcomes. */
   'random-choice': 'only one outcome of a random choice was tried',
   /**
    * The log of a trace specification is empty. If no behaviour consumes a log that has records, that is a violation,
    * which the same name allows.
    */
-  'unmatched-records': 'no check in the cfg file requires the whole log to match',
+  'unmatched-records': 'the log was not matched',
   /** The cfg file assigns a name that the module lacks, or one whose uses are all inside an `INSTANCE`. */
   'unused-override': 'this entry of the cfg file has no effect',
   /** The PlusCal translator, which needs Java, was not available, and no checksum ties the algorithm to its translation. */
