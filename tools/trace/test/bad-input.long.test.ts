@@ -6,7 +6,7 @@ describe('an invalid command line gives a one-line error', () => {
     [
       'a model without a committed export',
       ['conform', 'MCPaxosSmall'],
-      /too large to commit; use "check MCPaxosSmall --tlc"/,
+      /too large to commit; use "synod conform MCPaxosSmall --tlc"/,
     ],
     [
       'an unknown model',

@@ -32,6 +32,7 @@ const stopped = writeTemp(
 /** A cheap invocation of each command that has `--json`, with its exit code and verdict. */
 const calls: readonly (readonly [call: string, exitCode: number, verdict: string])[] = [
   ['conform MCConsensus', 0, 'conforms'],
+  ['check specs/MCConsensus.tla', 0, 'conforms'],
   ['models', 0, 'done'],
   ['show MCConsensus 0', 0, 'done'],
   ['live MCConsensusLive', 0, 'conforms'],

@@ -58,9 +58,15 @@ export function patternRemedy(command: Command): string | undefined {
 export function fileRemedy(command: Command): string | undefined {
   const { spec, cfg, model } = command.opts<{ spec?: string; cfg?: string; model?: string }>();
   const { args } = command;
-  const takesModule =
-    /^(?:explore|prove|translate)$/.test(command.name()) ||
-    (command.name() === 'check' && !args.some(isTrace) && spec === undefined);
+  // These take any mix of directories, modules and cfg files.
+  if (command.name() === 'check' || command.name() === 'explore') {
+    if (cfg !== undefined && isModule(cfg) && args.some(isCfg)) return `swap ${args.find(isCfg)} and ${cfg}`;
+    const missing = args.find((path) => !existsSync(path));
+    if (spec === undefined && !args.some(isTrace))
+      return pathRemedy(missing, '.tla') ?? pathRemedy(cfg, '.cfg');
+    if (command.name() === 'check' && args.some(isModule) && missing === undefined) return undefined;
+  }
+  const takesModule = /^(?:explore|prove|translate)$/.test(command.name());
   if (!takesModule && command.options.every(({ long }) => long !== '--spec')) return undefined;
   const module = args.find(isModule);
   const strayCfg = [model ?? '', ...args].find(isCfg);

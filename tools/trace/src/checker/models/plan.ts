@@ -46,7 +46,11 @@ export function planCheck(request: CheckRequest, found: Files): Plan {
       `${notForModels} does not apply to models: remove it, or pass the models to --models, and name the traces`,
     );
   // The code selects the remedies for a word that belongs to an option.
-  if (files.strays.length > 0 && request.ownTraces === undefined && isModule(operands[0] ?? ''))
+  if (
+    files.strays.length > 0 &&
+    request.ownTraces === undefined &&
+    (isModule(operands[0] ?? '') || files.strays.some((word) => /^(?:num=)?\d+(?:,|$)/.test(word)))
+  )
     throw new CommanderError(
       2,
       'commander.excessArguments',

@@ -41,7 +41,7 @@ export async function committedSource(
   const { name, committed } = entry;
   const dir = join(project.traces, name);
   if (!committed && !existsSync(join(dir, 'manifest.json'))) {
-    const message = `the export of ${name} is too large to commit; use "check ${name} --tlc", which runs TLC`;
+    const message = `the export of ${name} is too large to commit; use "synod conform ${name} --tlc", which runs TLC`;
     throw new InputError('no-export', message);
   }
   const manifest = await readManifest(dir);

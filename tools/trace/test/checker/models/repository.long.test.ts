@@ -32,26 +32,26 @@ function check(extra, args) {
 const crane = { 'Crane.tla': module('Crane', 'Light == n < 9'), 'Crane.cfg': cfg(3) };
 
 describe.each([
-  ['DockFast.tla', { 'DockFast.tla': module('DockFast'), 'Dock_fast.cfg': cfg(3) }, 'specs'],
-  ['DockBig.cfg', { 'DockBig.cfg': cfg(5) }, 'specs/Dock.tla'],
-  ['models/DockBig.cfg', { ...crane, 'models/DockBig.cfg': cfg(5) }, 'specs/Crane.tla specs/Dock.tla'],
-  ['run.ndjson', { 'run.ndjson': '{"action":"Next"}\n' }, 'specs'],
-  ['Crane.tla', { ...crane, 'run.ndjson': trace() }, 'specs --spec specs/Dock.tla'],
-])('%s is left out', (name, files, args) => {
-  it('and is in every report', () => {
+  [
+    'DockFast.tla',
+    'warning unread-files',
+    { 'DockFast.tla': module('DockFast'), 'Dock_fast.cfg': cfg(3) },
+    'specs',
+  ],
+  ['DockBig.cfg', 'warning unread-files', { 'DockBig.cfg': cfg(5) }, 'specs/Dock.tla --unfair'],
+  ['run.ndjson', 'doubt left-out', { 'run.ndjson': '{"action":"Next"}\n' }, 'specs'],
+  ['Crane.cfg', 'doubt left-out', { ...crane, 'run.ndjson': trace() }, 'specs --spec specs/Dock.tla'],
+])('%s is left out, with the %s', (name, label, files, args) => {
+  it('which is in every report', () => {
     const { status, stdout, read } = check(files, `${args} --junit out.xml --html out.html`);
-    expect(status).toBe(0);
+    expect(status).toBe(label.startsWith('doubt') ? 2 : 0);
     for (const text of [stdout, ...['out.xml', 'out.html', 'summary.md'].map(read)])
-      expect(new RegExp(`not checked: [^\n]*specs/${name}`).test(text), text.slice(0, 200)).toBe(true);
+      expect(new RegExp(`${label}: [^\n]*specs/${name}`).test(text), text.slice(0, 200)).toBe(true);
   });
 
-  it('and can be denied, unless it is excluded', () => {
-    const { status, stdout } = check(files, `${args} --deny suspicious --json`);
-    expect(status).toBe(2);
-    expect(JSON.parse(stdout).unchecked).toContainEqual(
-      expect.objectContaining({ name: `specs/${name}`, deniedWaiver: 'left-out' }),
-    );
-    expect(check(files, `${args} --deny left-out --exclude specs/${name}`).status).toBe(0);
+  it('which the options can turn around', () => {
+    const [option, status] = label.startsWith('doubt') ? ['--allow left-out', 0] : ['--deny suspicious', 2];
+    expect(check(files, `${args} ${option}`).status).toBe(status);
   });
 });
 
@@ -69,18 +69,18 @@ const runs = { 'runs/a.ndjson': trace(), 'runs/old/b.ndjson': trace(undefined, 2
 
 it.each([
   [
-    'specs/Dock.tla --deny left-out',
+    'specs/Dock.tla',
     2,
     'expect comment at specs/Dock.tla:10',
     { 'Dock.tla': module('Dock', '\\* synod: expect Fits') },
   ],
-  ['specs/Dock.tla --deny left-out', 0, 'no violation', { ...crane, 'setup.cfg': '[flake8]\n' }],
-  ['specs/Dock.tla --cfg specs/Dock.cfg --deny left-out', 0, 'no violation', { 'DockBig.cfg': cfg(5) }],
+  ['specs/Dock.tla --deny suspicious', 0, 'no violation', { ...crane, 'setup.cfg': '[flake8]\n' }],
+  ['specs/Dock.tla --cfg specs/Dock.cfg --deny suspicious', 0, 'no violation', { 'DockBig.cfg': cfg(5) }],
   ['specs/Dock.tla', 0, 'no violation', { 'Dock.cfg': `\\* synod export MCPaxos\n${cfg(3)}` }],
   ['specs', 2, 'inconclusive: trace: unsupported', { 'run.ndjson': trace('"trace":"1","spec":"Dock"') }],
   ['specs', 2, 'inconclusive: trace: unsupported', { 'run.log': trace('"spec":"Dock","trace":"1"') }],
-  ['specs --deny left-out', 0, '1 total', { 'settings.json': '{"trace":true}' }],
-  ['specs --deny left-out', 0, '1 total', { 'settings.json': '{"version":1,"spec":"api.yaml"}\n' }],
+  ['specs --deny suspicious', 0, '1 total', { 'settings.json': '{"trace":true}' }],
+  ['specs --deny suspicious', 0, '1 total', { 'settings.json': '{"version":1,"spec":"api.yaml"}\n' }],
   ['specs', 2, '1 inconclusive', { 'run.json': trace('"version":1,"spec":"Dock"') }],
   ['specs', 2, 'pass it to --exclude', { 'setup.cfg': '[metadata]\nname = dock\n' }],
   ['specs', 2, 'pass it to --exclude', { 'setup.cfg': '# Dock\'s settings\nname = "a\n' }],
@@ -102,13 +102,22 @@ it.each([
   ['specs --constant Max=1', 1, '1 failed, 1 passed', { 'run.ndjson': trace() }],
   ['specs --constant Mx=1', 2, 'Mx', {}],
   ['specs/Dock.cfg specs/runs/a.ndjson', 0, '2 passed', runs],
-  ['specs --deny left-out', 2, 'its only constant is Max', namesakes],
-  ['specs/Dock.tla --engine tlc', 0, 'not checked: specs/DockBig.cfg', { 'DockBig.cfg': cfg(5) }],
+  ['specs --deny suspicious', 2, 'its only constant is Max', namesakes],
+  ['specs/Dock.tla', 1, 'FAILED specs/DockBig.cfg', { 'DockBig.cfg': cfg(5) }],
+  ['specs/Dock.tla', 1, 'FAILED specs/models/DockBig.cfg', { 'models/DockBig.cfg': cfg(5) }],
+  ['specs/Dock.tla --save-trace t.ndjson', 2, 'the expect comment of', either('Fits', 3)],
+  ['specs --allow left-out --deny suspicious', 2, 'unused-allowance: allow left-out', {}],
+  [
+    'specs --allow unused-override --deny suspicious',
+    0,
+    '2 passed',
+    { 'DockOdd.cfg': `${cfg(3)} CONSTANT Mux = 1` },
+  ],
   ['specs/Dock.tla --cfg specs/Dock.cfg --engine tlc --exclude old', 0, '1 passed', {}],
-  ['specs --together --deny left-out', 0, 'conforms', { 'run.ndjson': trace() }],
-  ['specs --together --deny left-out', 2, 'specs/Crane.tla', { ...crane, 'run.ndjson': trace() }],
+  ['specs --together --deny suspicious', 0, 'conforms', { 'run.ndjson': trace() }],
+  ['specs --together --deny suspicious', 2, 'specs/Crane.tla', { ...crane, 'run.ndjson': trace() }],
   ['specs', 2, '1 inconclusive', { 'run.log': trace('"Trace":1,"spec":"Dock"') }],
-  ['specs', 0, 'not checked: specs/run.log', { 'run.log': '{"action":"Next"}\n' }],
+  ['specs', 2, 'doubt left-out: specs/run.log', { 'run.log': '{"action":"Next"}\n' }],
   ['specs --exclude Dock.tla', 2, '1 inconclusive', { ...crane, 'small.cfg': cfg(2) }],
   ['specs --exclude twin --exclude old', 0, '2 passed', { ...runs, 'twin/Dock.tla': module('Dock') }],
   ['specs --exclude old', 0, '2 passed', runs],
@@ -120,7 +129,7 @@ it.each([
   ['specs/Dock.tla specs/runs --spec specs/Dock.tla', 1, '1 failed, 2 passed', runs],
   ['specs/Dock.tla --spec specs/Dock.tla', 2, '--spec is for traces', runs],
   ['2pc/*.cfg --simulate', 2, 'no file matches', {}],
-  ['specs --simulate num=100', 2, 'use --walks 100', {}],
+  ['specs --simulate num=100', 2, 'use --walks <n>', {}],
 ])('check %s exits with %i, and says %j', (args, code, text, files) => {
   const { status, stdout, stderr } = check(files, args);
   expect(stdout + stderr).toContain(text);
