@@ -66,7 +66,11 @@ export async function check(
 ): Promise<Exclude<CheckResult, { verdict: 'inconclusive' }>> {
   const { result } = await checkLoadedModel({
     source: model,
-    options: { maxStates },
+    // The graders show that an answer is too weak by checking faulty models, and some of those have false theorems.
+    options: {
+      maxStates,
+      allow: ['cannot-fail', 'no-abstract-step', 'initial-states-only', 'false-theorem'],
+    },
     host: { optionName: (option) => option, aroundSearch: (search) => search() },
     processors: 1,
     startTime: performance.now(),
