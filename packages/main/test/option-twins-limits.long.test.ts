@@ -93,7 +93,10 @@ describe('assertSchedules', () => {
       for (const a of ['a1', 'a1', 'a2', 'a3']) log('Phase1b', { a });
     };
     const check = (repeatable: ScheduleOptions['repeatable']) =>
-      synod.assertSchedules('Paxos', promisesTwice, { repeatable });
+      synod.assertSchedules('Paxos', promisesTwice, {
+        repeatable,
+        constants: { Acceptor: ['a1', 'a2', 'a3'] },
+      });
     await check(['Phase1b']);
     await expect(check(['Phase2a'])).rejects.toMatchObject(diverges('Phase1b'));
   });

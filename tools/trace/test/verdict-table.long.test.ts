@@ -151,7 +151,7 @@ async function command(
     ...(fault.deny ? ['--deny', fault.deny.join()] : []),
   ];
   const { status, stdout, stderr } = await synod([name, ...options, ...args], { cwd: dir });
-  // A denied waiver must give exit code 2, and no other.
+  // A denied warning must give exit code 2, and no other.
   if (fault.deny !== undefined) return { passed: status !== 2, text: stdout + stderr };
   const json = JSON.parse((await synod([name, '--json', ...options, ...args], { cwd: dir })).stdout);
   expect(json.exitCode).toBe(status);
@@ -193,8 +193,6 @@ const spec = ['--spec', 'Dial.tla'];
 const frontEnds = {
   explore: (dir, fault) => command(dir, fault, ['explore', 'Dial.tla'], ['--limit', '1']),
   validate: (dir, fault) => command(dir, fault, ['validate', 'run.ndjson', ...spec], ['--max-frontier', '0']),
-  enforcing: (dir, fault) =>
-    command(dir, fault, ['validate', 'run.ndjson', ...spec], ['--max-frontier', '0']),
   async action(dir, { deny = [] }) {
     const inputs = { traces: '**/*.ndjson', spec: 'Dial.tla', deny: deny.join() };
     const job = { dir, env: { RUNNER_TEMP: join(dir, 'runner') }, inputs, skippedStep: 'Install synod' };
@@ -213,7 +211,7 @@ const frontEnds = {
     assertion(async () =>
       toConformTo(join(dir, 'run.ndjson'), await open(dir, fault), {
         ...optionsOf(fault),
-        ...(fault.hasLimit ? { strict: false, maxFrontier: 0 } : {}),
+        ...(fault.hasLimit ? { maxFrontier: 0 } : {}),
       }),
     ),
   toCover: (dir, fault) =>
@@ -287,39 +285,39 @@ const frontEnds = {
 //   P  passes: it applies the entry as TLC does, or there is no fault
 //   -  does not apply: the front end has no such option, reads no files, or shares the code with another
 const table: readonly [string, string, Fault, RegExp][] = [
-  ['P P P P P P P P P P P P P P P', 'no fault', {}, /./],
-  ['F F F F F F F F F F F W F F F', 'a false ASSUME', { start: 2 }, /Sane/],
-  ['F W F F W W W W W F F W F F F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
-  ['F W F F W W W W W F F W F F F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
-  ['F W F F W W W W W F F W F F F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
-  ['F W W W W W W W W F F W F W W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
+  ['P P P P P P P P P P P P P P', 'no fault', {}, /./],
+  ['F F F F F F F F F F W F F F', 'a false ASSUME', { start: 2 }, /Sane/],
+  ['F F F F F F F F F F W F F F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
+  ['F F F F F F F F F F W F F F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
+  ['F F F F F F F F F F W F F F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
+  ['F W W W W W W W F F W F W W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
   [
-    'P F F F F W F F W P P P P W F',
+    'P F F F W F F W P P P P W F',
     'a step beyond a CONSTRAINT',
     { cfg: 'CONSTRAINT Small' },
     /CONSTRAINT Small/,
   ],
   [
-    'P F F F F W F F W P P P P W F',
+    'P F F F W F F W P P P P W F',
     'a step beyond an ACTION_CONSTRAINT',
     { cfg: 'ACTION_CONSTRAINT Gentle' },
     /ACTION_CONSTRAINT Gentle/,
   ],
-  ['F W W W W W W W W F W W F W W', 'a deadlock', { wraps: false, cfg: 'CHECK_DEADLOCK TRUE' }, /deadlock/i],
-  ['F W W W W W W W W F W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
-  ['P W W W F F W F F P F W P P W', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
-  ['W W W W F F W F F W F W W F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],
-  ['F F F F F F F F F - F F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
-  ['F F F - F W F F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
+  ['F W W W W W W W F F W F F W', 'a deadlock', { wraps: false, cfg: 'CHECK_DEADLOCK TRUE' }, /deadlock/i],
+  ['F W W W W W W W F W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
+  ['P P P F F P F F P F P P P P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
+  ['P P P F F P F F P F P P F P', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],
+  ['F F F F F F F F - F F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
+  ['F F - F W F F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
   [
-    'F F - F F F F F F - F F - F F',
-    'a denied waiver',
-    { cfg: '_PERIODIC TypeOK', deny: ['vacuous', 'not-applied'] },
-    /waiver\s+not-applied\s+is\s+denied/,
+    'F F F F F F F F - F F - F F',
+    'a denied warning',
+    { cfg: '\n\\* synod: allow no-translator\n', deny: ['suspicious'] },
+    /denied\s+warning\s+unused-allowance|"deniedWaiver": "unused-allowance"/,
   ],
-  ['F F F - F F F F F - F F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
+  ['F F - F F F F F - F F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
   [
-    'W F F F F F F F F F F F W F F',
+    'F F F F F F F F F F F F F F',
     'nothing to check',
     { isEmpty: true },
     /no (?:initial state|states|events|step|transitions|safety theorem)|nothing was examined/,
@@ -336,7 +334,7 @@ describe.each(table)('%s: %s', (letters, _, fault, cause) => {
       writeFiles(dir, fault);
       const { passed, text } = await run(dir, fault);
       expect(passed, text).toBe(letter !== 'F');
-      const reported = letter === 'W' ? text.slice(text.search(/not checked|"waived"/i)) : text;
+      const reported = letter === 'W' ? text.slice(text.search(/not checked|warning|"waived"/i)) : text;
       expect(reported).toMatch(letter === 'P' ? /^/ : cause);
     }),
   );
@@ -345,7 +343,7 @@ describe.each(table)('%s: %s', (letters, _, fault, cause) => {
 // Passes that show less than they seem to: the letters of `explore`, `page` and `tlc`, the fault, and its correct twin.
 const doubts: readonly [string, string, Fault, Fault, RegExp][] = [
   [
-    'W F W',
+    'F F F',
     'no fair behaviour',
     { specification: 'Unfair', cfg: 'PROPERTY Fills' },
     { specification: 'Fair', cfg: 'PROPERTY Fills' },
@@ -358,9 +356,9 @@ const doubts: readonly [string, string, Fault, Fault, RegExp][] = [
     { cfg: 'INVARIANT HighIsFull' },
     /premise `n > 3`/,
   ],
-  ['W F W', 'no abstract step', { cfg: 'PROPERTY Dark' }, { cfg: 'PROPERTY Blinks' }, /every step stutters/],
+  ['F F F', 'no abstract step', { cfg: 'PROPERTY Dark' }, { cfg: 'PROPERTY Blinks' }, /every step stutters/],
   [
-    'W F W',
+    'F F F',
     'a state predicate as a PROPERTY',
     { cfg: 'PROPERTY Small' },
     { cfg: 'PROPERTY AlwaysTypeOK' },
@@ -380,7 +378,7 @@ const doubts: readonly [string, string, Fault, Fault, RegExp][] = [
     { cfg: 'VIEW Whole' },
     /add n to the view/,
   ],
-  ['W W W', 'a random choice', { specification: 'Draws' }, { specification: 'Picks' }, /RandomElement/],
+  ['F F F', 'a random choice', { specification: 'Draws' }, { specification: 'Picks' }, /RandomElement/],
 ];
 
 describe.each(doubts)('%s: %s', (letters, _, fault, twin, cause) => {
@@ -426,7 +424,7 @@ type Letters = Partial<Record<keyof typeof frontEnds, 'W' | 'F'>>;
 const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
   [
     'a false ASSUME of an instance',
-    { explore: 'W', page: 'W', toConformTo: 'W', assertEquivalent: 'W' },
+    { explore: 'F', page: 'F', toConformTo: 'F', assertEquivalent: 'F' },
     instance(0),
     instance(1),
     /Positive/,
@@ -436,7 +434,7 @@ const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
     {
       explore: 'F',
       page: 'F',
-      enforcing: 'F',
+      validate: 'F',
       toConformTo: 'F',
       assertEquivalent: 'F',
       ...(hasTlc && { tlc: 'F' }),
@@ -447,42 +445,42 @@ const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
   ],
   [
     'an override that matches nothing',
-    { explore: 'W', page: 'W', enforcing: 'W' },
+    { explore: 'F', page: 'F', validate: 'F' },
     { cfg: 'CONSTANT Smal = TRUE' },
     { cfg: 'CONSTANT Small = TRUE' },
     /CONSTANT Smal/,
   ],
   [
     "PlusCal's termination option",
-    { page: 'W' },
+    { page: 'F' },
     terminating,
     { ...terminating, cfg: 'PROPERTY Termination' },
     /Add PROPERTY Termination/,
   ],
   [
     'an ASSUME over an infinite set',
-    { page: 'F', enforcing: 'W', assertConforms: 'W' },
+    { page: 'F', validate: 'W', assertConforms: 'W' },
     statement(String.raw`ASSUME \A k \in Nat : k >= 0`),
     statement(String.raw`ASSUME \A k \in 0..3 : k >= 0`),
     /infinite set/,
   ],
   [
     'a state predicate as a PROPERTY',
-    { enforcing: 'W', assertEquivalent: 'W' },
+    { validate: 'F', assertEquivalent: 'F', assertConforms: 'F' },
     property('Small'),
     property('[]TypeOK'),
     /only in the initial states/,
   ],
   [
     'a violated [](P => []Q)',
-    { enforcing: 'F' },
+    { validate: 'F' },
     property('[](n = 1 => []Small)'),
     property('[](n = 1 => [](n > 0))'),
     /property P/,
   ],
   [
     'a state predicate as a theorem',
-    { prove: 'W' },
+    { prove: 'F' },
     statement('THEOREM Spec => Small'),
     statement('THEOREM Spec => [](n < 4)'),
     /only in the initial states/,
@@ -516,7 +514,7 @@ describe.each(omissions)('omission: %s', (_, letters, fault, twin, cause) => {
 it.each([
   ['does not know the action', 'false', true],
   ['has a guard', "step === 'Add' && params.k === 1 && ++n > 0", false],
-])('a replay against a program that %s', (_, accepts, isListed) =>
+])('a replay against a program that %s', (_, accepts, isUnknown) =>
   withFolder(async (dir) => {
     const definitions = String.raw`Add(k) == n' = n + k Adds == Init /\ [][\E k \in {1, 4} : Add(k)]_n `;
     writeFiles(dir, { definitions, specification: 'Adds' });
@@ -527,18 +525,7 @@ it.each([
     writeFileSync(join(dir, 'dial.mjs'), adapter);
     const args = ['drive', ...spec, '--replay', 'run.ndjson', '--', process.execPath, 'dial.mjs'];
     const { passed, text } = await command(dir, {}, args, []);
-    expect([passed, text.includes('not checked: action Add')], text).toEqual([true, isListed]);
-  }),
-);
-
-it.each([
-  [['history', 'writes.json'], 'vacuous', 'no-responses'],
-  [['simulate', '--seeds', '1..2', '--workers', '1', '--shard', '1/2'], 'all', 'other-shards'],
-])('%j --deny %s exits with 2', (args, deny, waiver) =>
-  withFolder(async (dir) => {
-    writeFileSync(join(dir, 'writes.json'), '[[1, "invoke", "write", 3], [1, "ok", "write", 3]]');
-    const { status, stderr } = await synod([...args, '--deny', deny], { cwd: dir });
-    expect([status, stderr]).toEqual([2, expect.stringContaining(`--deny does not allow ${waiver}`)]);
+    expect([passed, text.includes('never seen to perform Add')], text).toEqual([!isUnknown, isUnknown]);
   }),
 );
 

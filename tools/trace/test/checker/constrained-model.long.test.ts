@@ -17,7 +17,11 @@ function writeModule(name: string, definitions: readonly string[], config: strin
 }
 
 const counter = ['Init == n = 0', "Up == n' = n + 1", "Down == n > 0 /\\ n' = n - 1", 'Next == Up \\/ Down'];
-writeModule('Counter', [...counter, 'Bound == n < 3', 'Zero == n = 0'], 'CONSTRAINT Bound INVARIANT Zero');
+writeModule(
+  'Counter',
+  [...counter, 'Bound == n < 3', 'Natural == n >= 0'],
+  'CONSTRAINT Bound INVARIANT Natural',
+);
 writeModule('Absurd', ['ASSUME 1 > 2', ...counter, 'Bound == n < 3'], 'CONSTRAINT Bound');
 writeModule('Endless', [...counter, 'Bound == \\A i, j \\in 1..1000000 : i + j + n > 0'], 'CONSTRAINT Bound');
 // What TLC dumps for Counter.
@@ -65,7 +69,7 @@ describe.each([
   it('drive accepts a program without the bound, and names what it did not check', async () => {
     const { status, stdout } = await run('drive', ...model, ...program);
     expect(status).toBe(0);
-    expect(stdout).toContain('not checked: invariant Zero');
+    expect(stdout).not.toContain('Natural');
     expect(stdout).toContain('not checked: the steps beyond CONSTRAINT Bound');
     expect(stdout).not.toContain('disabled steps');
   });
@@ -81,11 +85,24 @@ describe.each([
 });
 
 it('drive expects no refusals of an export without its module, and says so', async () => {
-  const { status, stdout } = await run('drive', ...exported, '--json', ...program);
+  write('Bounded.cfg', ['INIT Init NEXT Next CONSTRAINT Bound']);
+  const { status, stdout } = await run(
+    'drive',
+    '--graph',
+    'Counter.dot',
+    '--cfg',
+    'Bounded.cfg',
+    '--json',
+    ...program,
+  );
   expect(status).toBe(0);
   expect(JSON.parse(stdout).unchecked).toContainEqual(
-    expect.objectContaining({ name: 'the disabled steps', waiver: 'constraint' }),
+    expect.objectContaining({ name: 'the disabled steps', status: 'waived' }),
   );
+});
+
+it('drive does not pass the invariants of a cfg file without their module', async () => {
+  expect((await run('drive', ...exported, ...program)).status).toBe(2);
 });
 
 it('drive names the option that left transitions out', async () => {
@@ -95,7 +112,7 @@ it('drive names the option that left transitions out', async () => {
 
 it('coverage lists what it did not check, also after a merge', async () => {
   const first = await run('coverage', 'within.ndjson', ...compiled, '--out', 'report.json');
-  expect([first.status, first.stdout]).toEqual([0, expect.stringContaining('not checked: invariant Zero')]);
+  expect([first.status, first.stdout]).toEqual([0, expect.stringContaining('not checked: the steps beyond')]);
   const merged = await run('coverage', ...compiled, '--json', '--merge', 'report.json');
   expect(JSON.parse(merged.stdout).unchecked).toEqual(JSON.parse(read('report.json')).unchecked);
 });

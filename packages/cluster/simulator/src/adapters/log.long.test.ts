@@ -20,7 +20,7 @@ let behaviours: readonly SpaceBehaviour[];
 beforeAll(async () => {
   model = await openSpecification({
     graph: resolve(root, 'traces/tlc/MCMultiPaxosLeader'),
-    spec: resolve(root, 'specs/MultiPaxosLeader.tla'),
+    spec: resolve(root, 'specs/MCMultiPaxosLeader.tla'),
     cfg: resolve(root, 'specs/MCMultiPaxosLeader.cfg'),
   });
   ({ behaviours } = generateBehaviours(model.graph(), { cover: 'steps' }));

@@ -26,7 +26,7 @@ let behaviours: readonly SpaceBehaviour[];
 beforeAll(async () => {
   model = await openSpecification({
     graph: resolve(root, 'traces/tlc/MCPaxosTiny'),
-    spec: resolve(root, 'specs/Paxos.tla'),
+    spec: resolve(root, 'specs/MCPaxosTiny.tla'),
     cfg: resolve(root, 'specs/MCPaxosTiny.cfg'),
   });
   ({ behaviours } = generateBehaviours(model.graph(), { cover: 'steps' }));

@@ -5,7 +5,7 @@ import { createFixture, slow } from '../validate/fixtures.js';
 const { dir, write } = createFixture();
 const run = (vote: string): string[] =>
   [
-    { trace: 1, spec: 'ObservedRaft', order: 'total' },
+    { trace: 1, spec: 'ObservedRaft', order: 'total', constants: { Voters: ['a', 'b', 'c'] } },
     { action: 'Restart', params: ['a', 0, 'None', 0] },
     { action: 'Vote', params: ['a', 'a', 1] },
     { action: 'Vote', params: ['b', 'a', 1] },

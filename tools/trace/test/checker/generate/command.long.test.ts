@@ -149,6 +149,7 @@ describe('synod generate', () => {
       bound: { events: 2, behaviours: 1, exact: true },
       ratio: 1,
       uncovered: [{ type: 'step', from: 2, step: 'C', to: 3, needs: 3 }],
+      unchecked: [expect.objectContaining({ name: 'the assumptions, invariants and properties' })],
     });
   });
 
