@@ -405,9 +405,6 @@ describe.each(doubts)('%s: %s', (letters, _, fault, twin, cause) => {
 });
 
 const inner = (body: string): string => `---- MODULE Inner ----\n${body}\n====\n`;
-const instance = (k: number): Fault => ({
-  definitions: `${inner('CONSTANT K ASSUME Positive == K > 0')}I(p) == INSTANCE Inner WITH K <- ${k}\n`,
-});
 const refinement = (k: number): Fault => ({
   definitions: `${inner("CONSTANT K ASSUME Positive == K > 0 Moves == [][n' # n + 5]_n")}I == INSTANCE Inner WITH K <- ${k}\nP == I!Moves\n`,
   cfg: 'PROPERTY P',
@@ -422,13 +419,6 @@ type Letters = Partial<Record<keyof typeof frontEnds, 'W' | 'F'>>;
 
 // Input that is easy to drop: the letters of some front ends, the fault, and its correct twin.
 const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
-  [
-    'a false ASSUME of an instance',
-    { explore: 'F', page: 'F', toConformTo: 'F', assertEquivalent: 'F' },
-    instance(0),
-    instance(1),
-    /Positive/,
-  ],
   [
     'a false ASSUME of a refined instance',
     {

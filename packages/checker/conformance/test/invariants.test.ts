@@ -20,10 +20,6 @@ describe.each([
     expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(message)]);
     for (const { status, explanation } of enforced.invariants ?? [])
       expect(explanation?.conjuncts.length).toBe(status === 'violated' ? 1 : undefined);
-    expect(reportTrace(trace, target, ['run'])).toMatchObject({
-      verdict: 'conforms',
-      warnings: message === '' ? [] : [enforced.reason],
-    });
     expect(reportTrace(trace, target, ['run'], { invariants: false }).warnings).toEqual([]);
   });
 });

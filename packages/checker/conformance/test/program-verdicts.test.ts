@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { RemarkOptions } from '@synod/checklist/internal';
 import { assertConforms, type SnapshotAdapter } from '@synod/model-testing/internal';
 import { openSpecification } from '@synod/state-space/node/internal';
+import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { assertEquivalent } from '../src/assert-equivalent.js';
@@ -109,14 +110,15 @@ it('assertEquivalent fails on a deadlock only if the cfg file asks for that chec
 
 it('toCover judges skipped lines per trace, and steps for all traces', async () => {
   const model = await openSpecification({ spec: writeModule(counterModule) });
-  const misspelt = '{"trace":1,"spec":"M"}\n{"action":"Up","sate":{"n":7}}\n';
+  const trace = readExecutionSync('{"trace":1,"spec":"M"}\n{"action":"Up"}\n', 'run');
+  const skipping = { ...trace, leftOut: [{ file: 'run', count: 1, lines: [3], reason: 'unreadable' }] };
   const still = [{ state: { n: 0 } }];
-  for (const [trace, doubt] of [
-    [misspelt, 'skipped-lines'],
+  for (const [input, doubt] of [
+    [skipping, 'skipped-lines'],
     [still, 'no-steps'],
   ] as const) {
-    expect(() => expect([trace]).toCover(model, { states: 1 })).toThrow(doubt);
-    expect([trace]).toCover(model, { states: 1, allow: [doubt] });
+    expect(() => expect([input]).toCover(model, { states: 1 })).toThrow(doubt);
+    expect([input]).toCover(model, { states: 1, allow: [doubt] });
   }
   expect([still, upAndDown]).toCover(model, { states: 100 });
 });

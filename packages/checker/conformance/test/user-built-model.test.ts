@@ -53,7 +53,9 @@ describe('the header check', () => {
 
   it('can be removed in a copy', () => {
     expect(reportTrace(otherTrace, { ...model }, ['run']).verdict).toBe('could not tell');
-    expect(reportTrace(otherTrace, { ...model, checkHeader: undefined }, ['run']).verdict).toBe('conforms');
+    expect(
+      reportTrace(otherTrace, { ...model, checkHeader: undefined }, ['run'], { invariants: false }).verdict,
+    ).toBe('conforms');
   });
 });
 

@@ -78,10 +78,10 @@ export class Safety {
 
   /** Decides the invariants and properties, from the states so far. */
   decide(checklist: Checklist): void {
-    const { invariants, properties, checks } = this.#model;
+    const { invariants, properties, checks, namesWithoutModule = [] } = this.#model;
     const check = (kind: Check['kind']) => (name: string) => ({ kind, name });
     const listed = [
-      ...(checks?.config?.invariants ?? []).map(check('invariant')),
+      ...(checks?.config?.invariants ?? namesWithoutModule).map(check('invariant')),
       ...(checks?.config?.properties ?? []).map(check('property')),
     ];
     for (const entry of listed) {

@@ -103,11 +103,9 @@ Next == Fail \/ Reset`;
     expect((await runEverywhere({ module, next: early, run }, { events })).outcomes).toEqual(caught);
   });
 
-  it('leaves the other steps out of the model, and lists them', async () => {
+  it('leaves the other steps out of the model', async () => {
     const subject = { module: moduleWith(actions), next, run: run.slice(0, 2) };
-    expect((await runEverywhere(subject, { events: ['Fail'] })).outcomes).toEqual(
-      everywhere('unnamed-steps'),
-    );
+    expect((await runEverywhere(subject, { events: ['Fail'] })).outcomes).toEqual(everywhere('passes'));
   });
 });
 
@@ -118,15 +116,15 @@ Next == \E user \in {a, b} : Configure(user)`;
   const events = ['Configure(user, m)'];
   const run = ['b', 'a'].map((user) => ({ type: 'Configure', user, m: 'on' }));
 
-  it('is listed, with the option that checks it', async () => {
+  it('is a doubt', async () => {
     const subject = {
       module: moduleWith(actions),
       next: (_, { m }) => m,
       run: [{ type: 'SetMode', m: 'on' }],
     };
     expect((await runEverywhere(subject)).outcomes).toEqual(everywhere('dropped-parameter'));
-    const { errors } = await runEverywhere(subject, { events: ['SetMode'] });
-    expect(Object.values(errors).filter(Boolean)).toEqual([]);
+    const { outcomes } = await runEverywhere(subject, { events: ['SetMode'] });
+    expect(outcomes).toEqual(everywhere('dropped-parameter'));
   });
 
   it('is checked with that option', async () => {

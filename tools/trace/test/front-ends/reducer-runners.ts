@@ -77,13 +77,9 @@ async function command(args: readonly string[]): Promise<string> {
 }
 
 /** These two give no verdict, so they have no `--deny`. */
-async function generator(args: readonly string[], subject: Reducer, { deny, ...options }): Promise<void> {
+async function generator(args: readonly string[], subject: Reducer, { deny: _, ...options }): Promise<void> {
   const output = await command([...args, ...flagsOf(subject, options)]);
-  const texts = {
-    'dropped-parameter': 'not checked: the guard',
-    'unnamed-steps': 'none of the named events',
-  };
-  if (deny?.some((waiver) => output.includes(texts[waiver]))) throw new SynodError('inconclusive', output);
+  if (output.includes('dropped-parameter')) throw new SynodError('inconclusive', output);
 }
 
 async function toConformTo(subject: Reducer, { deny, ...options }) {
@@ -152,10 +148,8 @@ export const readers: readonly Name[] = [
 ];
 export const generators: readonly Name[] = ['generate', 'types'];
 
-const waivers = ['dropped-parameter', 'unnamed-steps', 'uncompared-action'] as const;
-
-/** A waiver stands for a pass that lists it. `rejected` is an error, or an inconclusive result. */
-export type Outcome = 'passes' | 'diverges' | 'rejected' | (typeof waivers)[number];
+/** A doubt or a warning stands for a result that has it. `rejected` is an error, or another inconclusive result. */
+export type Outcome = 'passes' | 'diverges' | 'rejected' | 'dropped-parameter' | 'uncompared-action';
 
 export function all(names: readonly Name[], outcome: Outcome): Partial<Record<Name, Outcome>> {
   return Object.fromEntries(names.map((name) => [name, outcome]));
@@ -175,8 +169,9 @@ export async function runEverywhere(subject: Reducer, options: object = {}) {
       );
     const error = (errors[name] = await errorWith());
     outcomes[name] = error === undefined ? 'passes' : error.code === 'diverges' ? 'diverges' : 'rejected';
-    if (error !== undefined || (await errorWith(waivers)) === undefined) continue;
-    for (const waiver of waivers) if ((await errorWith([waiver])) !== undefined) outcomes[name] = waiver;
+    if (error?.message.includes('doubt dropped-parameter')) outcomes[name] = 'dropped-parameter';
+    if (error === undefined && (await errorWith(['uncompared-action'])) !== undefined)
+      outcomes[name] = 'uncompared-action';
   }
   return { outcomes, errors };
 }

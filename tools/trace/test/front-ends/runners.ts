@@ -19,8 +19,8 @@ export interface Subject {
   readonly steps: readonly { readonly action: string; readonly params?: object; readonly state: object }[];
 }
 
-/** `listed`: it passes, but not with `deny: ['dropped-value']`. `rejected`: an error, or an inconclusive result. */
-export type Outcome = 'passes' | 'listed' | 'diverges' | 'rejected';
+/** `rejected`: an error, or an inconclusive result. */
+export type Outcome = 'passes' | 'diverges' | 'rejected';
 
 /** Writes a module and its cfg file, and returns the module's path. The model values are `a` and `b`. */
 export function writeModule(definitions: string): string {
@@ -40,49 +40,37 @@ export function record({ init, steps }: Omit<Subject, 'module'>): string {
   return file;
 }
 
-interface Denial {
-  readonly deny?: readonly ['dropped-value'];
-}
-
-/** Each runner throws unless the subject passes, and is as strict as its options allow. */
+/** Each runner throws unless the subject passes. */
 const runners = {
-  assertEquivalent: (subject: Subject, options: Denial): Promise<unknown> =>
-    assertEquivalent(
-      subject.module,
-      {
-        initial: 0,
-        reduce: (taken, { type }) => (subject.steps[taken]?.action === type ? taken + 1 : taken),
-        view: (taken) => stateAfter(subject, taken),
-      },
-      options,
-    ),
-  assertConforms: (subject: Subject, options: Denial): Promise<unknown> => {
+  assertEquivalent: (subject: Subject): Promise<unknown> =>
+    assertEquivalent(subject.module, {
+      initial: 0,
+      reduce: (taken, { type }) => (subject.steps[taken]?.action === type ? taken + 1 : taken),
+      view: (taken) => stateAfter(subject, taken),
+    }),
+  assertConforms: (subject: Subject): Promise<unknown> => {
     let taken = 0;
     const adapter = {
       reset: (): void => void (taken = 0),
       step: (action: string): boolean => subject.steps[taken]?.action === action && ++taken > 0,
       observe: () => stateAfter(subject, taken) as never,
     };
-    return assertConforms(subject.module, adapter, options);
+    return assertConforms(subject.module, adapter);
   },
-  assertSchedules: ({ module, steps }: Subject, options: Denial): Promise<unknown> =>
-    assertSchedules(
-      module,
-      ({ log }) => {
-        for (const { action, params, state } of steps) log(action, params, state);
-      },
-      options,
-    ),
-  toConformTo: async (subject: Subject, options: Denial): Promise<void> => {
+  assertSchedules: ({ module, steps }: Subject): Promise<unknown> =>
+    assertSchedules(module, ({ log }) => {
+      for (const { action, params, state } of steps) log(action, params, state);
+    }),
+  toConformTo: async (subject: Subject): Promise<void> => {
     const model = await openSpecification({ spec: subject.module });
-    expect(linesOf(subject)).toConformTo(model, options);
+    expect(linesOf(subject)).toConformTo(model);
   },
-  toCover: async (subject: Subject, options: Denial): Promise<void> => {
+  toCover: async (subject: Subject): Promise<void> => {
     const model = await openSpecification({ spec: subject.module });
-    expect([linesOf(subject)]).toCover(model, { actions: 100, ...options });
+    expect([linesOf(subject)]).toCover(model, { actions: 100 });
   },
-  validate: async (subject: Subject, { deny }: Denial): Promise<void> => {
-    const options = ['--spec', subject.module, ...(deny === undefined ? [] : ['--deny', ...deny])];
+  validate: async (subject: Subject): Promise<void> => {
+    const options = ['--spec', subject.module];
     const { status, stdout, stderr } = await synod(['validate', record(subject), ...options]);
     if (status !== 0) throw new SynodError(status === 1 ? 'diverges' : 'inconclusive', stdout + stderr);
   },
@@ -94,13 +82,7 @@ export const frontEnds = Object.keys(runners) as readonly FrontEnd[];
 
 export async function outcomes(subject: Subject): Promise<Readonly<Record<string, Outcome>>> {
   const found: Record<string, Outcome> = {};
-  for (const name of frontEnds) {
-    const attempt = (options: Denial): Promise<Outcome> =>
-      runners[name](subject, options).then(() => 'passes', failureOf);
-    const outcome = await attempt({});
-    const isListed = outcome === 'passes' && (await attempt({ deny: ['dropped-value'] })) !== 'passes';
-    found[name] = isListed ? 'listed' : outcome;
-  }
+  for (const name of frontEnds) found[name] = await runners[name](subject).then(() => 'passes', failureOf);
   return found;
 }
 

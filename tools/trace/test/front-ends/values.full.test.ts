@@ -15,7 +15,7 @@ const exactView: Difference = {
 };
 
 const wholeObservation: Difference = {
-  reason: 'assertEquivalent and a strict assertConforms need the whole state, whereas a log may have a part',
+  reason: 'assertEquivalent and assertConforms need the whole state, whereas a log may have a part',
   outcomes: { assertEquivalent: 'diverges', assertConforms: 'diverges' },
 };
 
@@ -26,7 +26,7 @@ const plainObservation: Difference = {
 
 const withoutModel: Difference = {
   reason: 'a trace is written without the model, which may have a model value of that name',
-  outcomes: { toConformTo: 'listed', toCover: 'listed', validate: 'listed' },
+  outcomes: { toConformTo: 'rejected', toCover: 'rejected', validate: 'rejected' },
 };
 
 const rejectedAtOnce = (...names: readonly FrontEnd[]): Difference => ({
@@ -113,10 +113,10 @@ const rows: readonly Row[] = [
   ['a class instance, wrong', '[n |-> 1]', new Point(2), 'diverges', plainObservation],
   ['a Date', '"1970-01-01T00:00:00.000Z"', new Date(0), 'passes', exactView, plainObservation],
   ['an instance with only private fields', '[n |-> 1]', new Secret(), 'rejected'],
-  ['undefined', '1', undefined, 'listed', wholeObservation, rejectedAtOnce('assertSchedules')],
-  ['a function', '1', () => 1, 'listed', ...dropped],
-  ['a symbol that is not a model value', 'a', Symbol('a'), 'listed', ...dropped],
-  ['a function in a record', '[n |-> 1, m |-> 2]', { n: 1, m: () => 2 }, 'listed', ...dropped],
+  ['undefined', '1', undefined, 'rejected', wholeObservation, rejectedAtOnce('assertSchedules')],
+  ['a function', '1', () => 1, 'rejected', ...dropped],
+  ['a symbol that is not a model value', 'a', Symbol('a'), 'rejected', ...dropped],
+  ['a function in a record', '[n |-> 1, m |-> 2]', { n: 1, m: () => 2 }, 'rejected', ...dropped],
   ['undefined in an array', '<<1>>', [undefined], 'rejected', exactView],
   ['null', '1', null, 'rejected', exactView],
   ['a fraction', '1', 1.5, 'rejected', exactView],

@@ -3,7 +3,7 @@ import { shelfConfig, shelfModule } from '../../../model-testing/test/shelf.js';
 import { modelOfText } from '../../../trace-validation/test/text-model.js';
 import './index.js';
 
-const model = await modelOfText(shelfModule, shelfConfig);
+const model = await modelOfText(shelfModule, `${shelfConfig}\n\\* synod: allow no-steps\n`);
 const sequence = (...values: readonly unknown[]): ReadonlyMap<number, unknown> =>
   new Map(values.map((value, i) => [i + 1, value]));
 const count = (value: unknown): object => ({ state: { stock: { count: value } } });
