@@ -20,7 +20,7 @@ interface Shop {
   /** The path of a file in the directory of logs. */
   readonly path: (name: string) => string;
   readonly write: (name: string, content: string | Uint8Array) => void;
-  /** Validates one log, or with `.` the directory, strictly. */
+  /** Validates one log, or with `.` the directory. */
   readonly validate: (name: string, options?: ValidateTracesOptions) => Promise<ValidateTracesResult>;
 }
 

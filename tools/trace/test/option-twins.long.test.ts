@@ -181,7 +181,7 @@ const validation: readonly Twins[] = [
   ['runs --spec Dial.tla --exclude runs/{b|a}.ndjson', 1, 'Reset'],
   ['runs --spec Dial.tla --shard {1|2}/2', 1, 'Reset'],
   ['{lap|early}.ndjson --spec Dial.tla --no-models', 1, 'Reset'],
-  ['{lap|extra}.ndjson --spec Dial.tla --strict', 2, 'sate'],
+  ['{lap|extra}.ndjson --spec Dial.tla', 2, 'sate'],
   ['{up|high}.ndjson --spec Dial.tla --cfg Big.cfg --invariants', 1, 'Fits'],
   ['{high|early}.ndjson --spec Dial.tla --cfg Big.cfg --no-invariants', 1, 'Reset'],
 ];

@@ -36,8 +36,8 @@ async function read(fields: object, ...logs: readonly (readonly unknown[])[]): P
   return joinTraces(parts);
 }
 
-function report(trace: Trace, strict = true): TraceReport {
-  return reportTrace(trace, lock, ['log'], { strict });
+function report(trace: Trace, isAllowed = false): TraceReport {
+  return reportTrace(trace, lock, ['log'], { allow: isAllowed ? ['skipped-lines'] : [] });
 }
 
 async function verdict(...args: Parameters<typeof read>): Promise<string> {
@@ -98,7 +98,7 @@ describe('orderBy', () => {
 
   it('is inconclusive if a corrupt line after the divergence may hold an earlier event', async () => {
     const trace = await read(byTime, [release('a', 2), '{"name":"Acquire","c":"a","t":NaN}']);
-    expect(report(trace, false).verdict).toBe('could not tell');
+    expect(report(trace, true).verdict).toBe('could not tell');
   });
 
   it('streams the events in time order', async () => {
@@ -243,8 +243,11 @@ describe('a total order', () => {
   ])('that %j contradicts is reported', (stamps, message) => {
     const trace = traceWith(stamps);
     const warnings = [expect.stringMatching(message)];
-    expect(report(trace, false)).toMatchObject({ verdict: 'conforms', warnings });
-    expect(report(trace)).toMatchObject({ verdict: 'could not tell', reason: warnings[0] });
+    expect(report(trace, true)).toMatchObject({ verdict: 'conforms', warnings });
+    expect(report(trace)).toMatchObject({
+      verdict: 'could not tell',
+      reason: expect.stringMatching(message),
+    });
   });
 
   it.each([
@@ -256,9 +259,12 @@ describe('a total order', () => {
     expect(report(traceWith(stamps))).toMatchObject({ verdict: 'conforms', warnings: [] });
   });
 
-  it('makes a divergence inconclusive under --strict, because the order may have caused it', () => {
+  it('makes a divergence inconclusive, because the order may have caused it', () => {
     const trace = traceWith(times([1, 2], [7, 8], [4, 5]), [steps[0], steps[2], steps[1]] as object[]);
-    expect([report(trace, false).verdict, report(trace).verdict]).toEqual(['diverges', 'could not tell']);
+    expect([report(trace, true).verdict, report(trace).verdict]).toEqual([
+      'could not tell',
+      'could not tell',
+    ]);
   });
 });
 

@@ -36,7 +36,7 @@ export function textRules(path: string): readonly object[] {
   ];
 }
 
-/** Validates a log against a lock with the clients a and b, as `--strict` does. */
+/** Validates a log against a lock with the clients a and b. */
 export async function validateLock(
   fields: object,
   source: LogSource,

@@ -163,7 +163,7 @@ it.each<TestCase>([
       const lines = generate(order, rng);
       const trace = traceOfLines(lines.header, lines.events);
       const { checks, model } = rng.pick(models);
-      const options = { ...search, invariants: chance(rng, 80) || undefined, strict: chance(rng, 20) };
+      const options = { ...search, invariants: chance(rng, 80) };
       const report = isFollowed
         ? follow(trace, model, options, rng)
         : reportTrace(trace, model, ['run'], options);

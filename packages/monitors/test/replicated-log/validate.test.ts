@@ -16,7 +16,7 @@ type Change = (lines: string[], process: string) => readonly string[] | string |
 /** Writes a run with changes applied, and validates it. */
 async function validateChanged(
   change: Change,
-  options: { readonly strict?: boolean } = {},
+  options: Parameters<typeof validateLog>[2] = {},
   limits: Partial<LogContext> = {},
 ): ReturnType<typeof validateLog> {
   const written: string[] = [];

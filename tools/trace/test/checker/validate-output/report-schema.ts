@@ -216,6 +216,7 @@ const execution = z.strictObject({
   situations: z.array(z.strictObject({ name: z.string(), count: z.int() })).optional(),
   invariants,
   unchecked: unchecked.optional(),
+  allowed: z.array(z.string()).optional(),
   covered: z
     .strictObject({
       configuration: z.int(),
