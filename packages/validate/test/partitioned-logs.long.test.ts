@@ -95,15 +95,6 @@ it.each<[string, string, ValidateTracesOptions]>([
   expect(result).toMatchObject({ verdict, executions: [{ instances: { total: 2 } }] });
 });
 
-it('warns about an invariant while it follows, and passes when it is stopped', async () => {
-  const { files, options } = project({ 'a.log': 'Place:a Place:b Pay:b' });
-  const stop = new AbortController();
-  const onWarning = (message: string): void => stop.abort(message);
-  const result = await validateTraces(files, { ...options, follow: true, signal: stop.signal, onWarning });
-  expect(result.verdict).toBe('conforms');
-  expect(stop.signal.reason).toMatch(/a\.log:3: invariant Unpaid is violated at this event \(instance b\)/);
-});
-
 it('validates all the events that were held back for sorting when following times out', async () => {
   const placed = Array.from({ length: 1100 }, (_, i) => `Place:${i}:${i}`).join(' ');
   const { files, options } = project({ 'a.log': `${placed} Ship:0:1100` }, { orderBy: '$.t' });

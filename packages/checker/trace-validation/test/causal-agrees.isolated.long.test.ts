@@ -3,7 +3,7 @@ import { onDemandOf } from '@synod/state-space/internal';
 import { expect, it, vi } from 'vitest';
 import { random, runs } from '../../tla/fuzz/random.js';
 import type { TraceReport } from '../src/report/report.js';
-import { reportTrace } from '../src/run/check-trace.js';
+import { reportInMemory } from '../src/run/check-trace.js';
 import { reportRun } from '../src/run/report-run.js';
 import { validateTrace } from '../src/run/validate.js';
 import type { TraceEvent } from '../src/trace.js';
@@ -82,7 +82,7 @@ it('gives the verdict of the plain passes, and a search of every order confirms 
           { explains: false },
         ).report;
       const passes = passesOf(trace.events).map(inOrder);
-      const report = reportTrace(trace, model, ['run'], options);
+      const report = reportInMemory(trace, { model, files: ['run'], options });
       const verdicts = new Set<string>(passes.map(({ verdict }) => verdict));
       expect(report.verdict, context).toBe(
         ['diverges', 'could not tell', 'conforms'].find((verdict) => verdicts.has(verdict)),
@@ -112,7 +112,7 @@ it('gives the verdict of the plain passes, and a search of every order confirms 
       ).toEqual([]);
       if (unheard.length > 0) seen.add('unheard');
       const clock = traceOfLines(header, events);
-      const searched = reportTrace(clock, model, ['run'], options);
+      const searched = reportInMemory(clock, { model, files: ['run'], options });
       expect(searched.verdict, context).toBe(reportRun(clock, model, ['run'], options).report.verdict);
       if (
         searched.verdict !== 'conforms' ||

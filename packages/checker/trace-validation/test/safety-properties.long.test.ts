@@ -196,36 +196,31 @@ describe('after the first failure along a trace', () => {
   it('a name that is also a property is reported as the invariant', async () => {
     const model = await open('INVARIANT NotTwo PROPERTY NotTwo');
     expect(reportTrace(trace, model, ['run']).reason).toContain('invariant NotTwo');
-    expect(reportTrace(trace, model, ['run']).unchecked).toMatchObject([
-      { kind: 'invariant', reason: expect.stringContaining('violated') },
-      { kind: 'property', reason: expect.not.stringContaining('violated') },
-    ]);
   });
 });
 
 describe('a further conjunct of the specification', () => {
-  const report = async (name: string, invariants?: true) => {
+  const report = async (name: string) => {
     const model = await modelOfText(stock, `SPECIFICATION ${name} CHECK_DEADLOCK FALSE`);
-    return reportTrace(traceOf([add(2)]), model, ['run'], { invariants });
+    return reportTrace(traceOf([add(2)]), model, ['run']);
   };
 
-  it('is listed if it may be a safety property, and cannot be enforced', async () => {
+  it('is undecided if it may be a safety property', async () => {
     expect(await report('NeverTwo')).toMatchObject({
-      verdict: 'conforms',
-      unchecked: [{ name: expect.stringContaining('`~<>(n = 2)`'), waiver: 'not-applied' }],
+      verdict: 'could not tell',
+      unchecked: [{ name: expect.stringContaining('`~<>(n = 2)`'), status: 'undecided' }],
     });
-    expect(await report('NeverTwo', true)).toMatchObject({ verdict: 'could not tell' });
   });
 
   it('does not matter if it is pure liveness', async () => {
-    expect(await report('Fair', true)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+    expect(await report('Fair')).toMatchObject({ verdict: 'conforms', unchecked: [] });
   });
 });
 
-it.each(['Skips', 'Skips StaysFull'])('lists a skipped quantifier with PROPERTY %s', async (names) => {
+it.each(['Skips', 'Skips StaysFull'])('passes a skipped quantifier with PROPERTY %s', async (names) => {
   const report = reportTrace(traceOf([add(1)]), await open(`PROPERTY ${names}`), ['run'], {});
   expect(report).toMatchObject({
     verdict: 'conforms',
-    unchecked: [{ name: 'Skips', waiver: 'skipped-evaluation' }],
+    unchecked: [],
   });
 });

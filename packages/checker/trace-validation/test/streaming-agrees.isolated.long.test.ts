@@ -2,7 +2,7 @@ import { type Model, onDemandOf } from '@synod/state-space/internal';
 import { expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../tla/fuzz/random.js';
 import type { TraceReport } from '../src/report/report.js';
-import { reportTrace } from '../src/run/check-trace.js';
+import { reportInMemory } from '../src/run/check-trace.js';
 import { canStream } from '../src/run/plan.js';
 import { type ReportOptions, reportRun } from '../src/run/report-run.js';
 import { RunValidator } from '../src/stream/run-validator.js';
@@ -166,7 +166,7 @@ it.each<TestCase>([
       const options = { ...search, invariants: chance(rng, 80) };
       const report = isFollowed
         ? follow(trace, model, options, rng)
-        : reportTrace(trace, model, ['run'], options);
+        : reportInMemory(trace, { model, files: ['run'], options });
       const endsEarly = isFollowed && report.verdict !== 'conforms';
       const read = endsEarly ? traceOfLines(lines.header, lines.events.slice(0, report.events)) : trace;
       expect(
@@ -200,7 +200,7 @@ it('a streamed and reduced search ends where a search of every order does', asyn
       const options = { patience: rng.pick([100, 400]) };
       const { report } = reportRun(trace, model, files, { ...options, patience: 1e6 });
       const context = [seed, ...Object.values(specification), JSON.stringify([header, ...events])].join('\n');
-      expect(endOf(reportTrace(trace, model, files, options)), context).toEqual(endOf(report));
+      expect(endOf(reportInMemory(trace, { model, files, options })), context).toEqual(endOf(report));
     }
   }
 });
@@ -217,7 +217,9 @@ it('rejects a last line that matches only where its interval forbids it', async 
   }));
   const late = { action: 'Release', params: ['x'], process: 'b', seq: 0, start: 0, end: 1 };
   const trace = traceOfLines({ trace: 1, spec: 'Lock', order: 'interval' }, [...events, late]);
-  expect(reportTrace(trace, await modelWith(''), ['run']).verdict).toBe('diverges');
+  expect(reportInMemory(trace, { model: await modelWith(''), files: ['run'], options: {} }).verdict).toBe(
+    'diverges',
+  );
 });
 
 it('agrees on an action property that only some choices of hidden steps violate', async () => {
@@ -230,5 +232,7 @@ it('agrees on an action property that only some choices of hidden steps violate'
     { action: 'Acquire', params: { p: 'z' } },
   ]);
   const options = {};
-  expect(answerOf(reportTrace(trace, model, ['run'], options))).toEqual(wholeAnswer(trace, model, options));
+  expect(answerOf(reportInMemory(trace, { model, files: ['run'], options }))).toEqual(
+    wholeAnswer(trace, model, options),
+  );
 });

@@ -30,13 +30,13 @@ it.each([
 ])('%s', async (script, outcome) => {
   const report = await validateScript(`${start}; ${script}`, { Voters });
   expect([outcomeOf(report), report.warnings]).toEqual([outcome, []]);
-  expect(report.unchecked?.map(({ waiver }) => waiver)).not.toContain('ambiguous-restart');
+  expect(report.unchecked?.map(({ name }) => name)).not.toContain('the log after a restart');
 });
 
 it('does not pass an ambiguous restart silently', async () => {
   const script = `${start}; Restart b 2 None 1; Commit c 1`;
   const { unchecked } = await validateScript(script, { Voters });
-  const doubt = expect.objectContaining({ waiver: 'ambiguous-restart', reason: remedy });
+  const doubt = expect.objectContaining({ name: 'the log after a restart', reason: remedy });
   expect(unchecked).toContainEqual(doubt);
   const text = fileOf({ spec: 'ObservedRaft', constants: { Voters } }, eventsOf(script));
   expect(checkRaftRun(readExecutionSync(text, 'run.ndjson'), []).unchecked).toContainEqual(doubt);

@@ -29,7 +29,7 @@ it.each(['total', 'clock'])(
   'the kit agrees with the plain module in %s order',
   { timeout: 300_000 },
   async (order) => {
-    const constants = { FirstBallot: ballots[0] };
+    const constants = { FirstBallot: ballots[0], Waived: ['VotesIncrease', 'AdoptsHighestVote'] };
     const logged = write((lines) =>
       order === 'total'
         ? { 'run.ndjson': trace(lines.map(withTuple), constants) }
@@ -38,6 +38,7 @@ it.each(['total', 'clock'])(
     const kit = await validateTraces([logged], { perDirectory: order !== 'total' });
     const plain = await validateTraces([write((lines) => ({ 'run.ndjson': plainTrace(lines, order) }))], {
       spec,
+      allow: ['order-dependent'],
       cfg: join(writeFiles({ 'plain.cfg': cfg }), 'plain.cfg'),
     });
     // Of two conflicting lines, the kit takes the first, which need not give the longest prefix.

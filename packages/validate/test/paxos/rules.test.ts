@@ -198,10 +198,6 @@ describe('the rules of ObservedPaxos', () => {
       'a deposed leader that has missed a change',
       `${inNew}; PromiseAll b 0; PromiseAll c 0; Propose q 7 0 y; Accept c 7 0 y`,
     ],
-    [
-      'a change under a vote that is never chosen',
-      `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 x`,
-    ],
     ['a vote of a node that never joins', `${inNew}; Accept z 7 1 x`],
     ['a learner that has skipped a configuration', `${inNew}; Decide z 7 x; Configure z 8 a,b`],
     ['a snapshot after an early decision', `${inNew}; Decide a 7 x; Configure a 8 a,d,e`],
@@ -210,6 +206,11 @@ describe('the rules of ObservedPaxos', () => {
     ['a value learned from a rejection', `${twoVotes}; Promise a 3; Promise c 3; Propose p 3 y`],
   ])('allow %s', async (_, text) => {
     expect(outcomeOf(await check(trace(parse(text))))).toBe('conforms');
+  });
+
+  it('allow a change under a vote that is never chosen, if AdoptsHighestVote is waived', async () => {
+    const text = `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 y`;
+    expect(outcomeOf(await check(trace(parse(text), { Waived: ['AdoptsHighestVote'] })))).toBe('conforms');
   });
 
   const late = `${proposed}; Promise a 2; Promise b 2; Propose q 2 y; Accept c 2 y; Accept c 1 x`;

@@ -37,7 +37,7 @@ const directoryOf = (texts: readonly string[]) =>
   writeFiles(Object.fromEntries(texts.map((text, i) => [`${1000 + i}/run.ndjson`, text])));
 
 const reportsOf = async (dir: string, options: ValidateTracesOptions = {}) =>
-  (await validateTraces([dir], { ...options })).executions;
+  (await validateTraces([dir], { allow: ['nothing-to-check'], ...options })).executions;
 
 const summary = ({ verdict, reason, matched, divergence }: TraceReport) => [
   verdict,
@@ -140,12 +140,20 @@ describe.skipIf(!hasTlc)('--engine tlc', { timeout: 300_000 }, () => {
     expect(reports.map(outcomeOf)).toEqual(['conforms', 'ChosenByQuorum']);
   });
 
+  it('confirms the other rules of a run that promises below a vote', async () => {
+    const reports = await reportsOf(
+      directoryOf([trace(parse(`${chosen}; Accept c 1 x; Promise c 0`))]),
+      onTlc,
+    );
+    expect(reports.map(outcomeOf)).toEqual(['VotesIncrease']);
+  });
+
   it('lists each rule that TLC skips', async () => {
     const lucky = `${proposed}; Accept a 1 x; Promise b 2; Promise c 2; Promise a 3; Promise b 3; Propose p 3 y`;
     const lower = `${proposed}; Promise a 2; Promise b 2; Propose p 2 x; Accept c 2 x; Accept c 1 x`;
     const texts = [
-      trace(parse(lucky)),
-      trace(parse(lower)),
+      trace(parse(lucky), { Waived: ['AdoptsHighestVote'] }),
+      trace(parse(lower), { Waived: ['VotesIncrease'] }),
       trace(parse(chosen), { Waived: ['WasProposed'] }),
     ];
     const reports = await reportsOf(directoryOf(texts), onTlc);

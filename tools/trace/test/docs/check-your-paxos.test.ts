@@ -34,7 +34,10 @@ it.each([
     return `09:14:01,100 INFO ${node} ${event} ballot=(${round}, p) value=${value}\n`;
   });
   const dir = writeFiles({ 'paxos.log': log.join(''), 'map.json': mapping });
-  const { verdict, executions } = await validateTraces([dir], { map: join(dir, 'map.json') });
+  const { verdict, executions } = await validateTraces([dir], {
+    map: join(dir, 'map.json'),
+    allow: ['nothing-to-check'],
+  });
   const divergence = executions[0]?.divergence;
   expect(divergence ? `${divergence.rule?.name} at ${divergence.first.line}` : verdict).toBe(expected);
 });

@@ -33,7 +33,7 @@ export function instanceTrace(
   key: string,
   events: readonly TraceEvent[],
 ): InstanceTrace {
-  const { partition, ...header } = log.header;
+  const { partition, dropped: _, ...header } = log.header;
   const parts = typeof partition?.by === 'string' ? key : (JSON.parse(key) as readonly string[]);
   return { ...narrowOrder({ header, events, warnings: [], leftOut: log.leftOut }), key: parts };
 }

@@ -99,7 +99,8 @@ export class InstanceValidator {
   #hasRejection = false;
 
   constructor(request: InstanceRequest) {
-    const { partition, ...header } = request.log.header;
+    // Dropped values are listed once, for the whole log.
+    const { partition, dropped: _, ...header } = request.log.header;
     this.#request = request;
     this.#header = header;
     this.#partition = partition as Partition;

@@ -56,6 +56,6 @@ export function rows(stdout: string): readonly string[] {
     .split('\n');
   return table
     .slice(1)
-    .filter((line) => !line.startsWith('not checked: '))
+    .filter((line) => !/^(?:not checked|(?:allowed|doubt|warning) [a-z-]+): /.test(line))
     .map((line) => line.replace(/ +\d+\.\d s/, '').replaceAll(/ {2,}/g, ' '));
 }

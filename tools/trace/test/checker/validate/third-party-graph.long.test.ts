@@ -25,7 +25,7 @@ const steps: readonly (readonly [number, string, number])[] = [
   ...[1, 2, 3].map((level) => [level, 'Drain', 0] as const),
 ];
 const dot = (label: (text: string) => string): readonly string[] => [
-  'doubted digraph DiskGraph {',
+  'strict digraph DiskGraph {',
   'nodesep=0.35;',
   'subgraph cluster_graph {',
   'color="white";',
@@ -171,14 +171,23 @@ full.ndjson:4: Drain does not lead to the logged state (2 of 3 events match)
       '{"trace":1,"spec":"Tank","constants":{"Most":4}}',
       '{"action":"Drain","derived":{"Full":true}}',
     ]);
-    const { stderr } = await validate([trace, '--graph', graph]);
+    const { stderr } = await validate([trace, '--graph', graph, '--allow=skipped-lines']);
     expect(stderr.split('\n')).toEqual([
       'synod: warning: more.ndjson: the graph may be incomplete, so a valid step could be reported as not allowed (pass the output of the TLC run with --tlc-output).',
       'synod: warning: more.ndjson: derived operators are not compared, because the graph does not contain them. To evaluate them, pass the module with --spec and its cfg file with --cfg.',
       "synod: warning: more.ndjson: the trace's constants are not compared; pass the module with --spec and its cfg file with --cfg.",
       '',
     ]);
-    const withoutCfg = await validate([trace, '--graph', graph, '--tlc-output', tlcOutput, '--spec', spec]);
+    const withoutCfg = await validate([
+      trace,
+      '--graph',
+      graph,
+      '--tlc-output',
+      tlcOutput,
+      '--spec',
+      spec,
+      '--allow=skipped-lines',
+    ]);
     expect(withoutCfg.stderr.split('\n')).toEqual([
       'synod: warning: more.ndjson: derived operators are not compared, because the graph does not contain them. To evaluate them, pass the module with --spec and its cfg file with --cfg.',
       "synod: warning: more.ndjson: the trace's constants are not compared; pass the module's cfg file with --cfg.",
@@ -203,6 +212,7 @@ full.ndjson:4: Drain does not lead to the logged state (2 of 3 events match)
       spec,
       '--cfg',
       other,
+      '--allow=skipped-lines',
     ]);
     expect(stderr).toBe(
       'synod: warning: over.ndjson: MCTank.cfg overrides definitions that are not in Tank, so Tank is not evaluated and false conjuncts are not reported. Use --spec to pass the module that this cfg file belongs to.\n',
