@@ -9,8 +9,8 @@ function open(bound: number, timeoutMs: number) {
   const dir = temporaryDir();
   const write = (name: string, body: string): void =>
     writeFileSync(join(dir, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Naturals\n${body}\n====`);
-  write('Abs', `ASSUME \\A a, b \\in 1..${bound} : a + b > 0\n`.repeat(200));
-  write('M', "VARIABLE x\nA == INSTANCE Abs\nInit == x = 0\nNext == x' = x");
+  write('Abs', `ASSUME \\A a, b \\in 1..${bound} : a + b > 0\n`.repeat(200).concat('Zero == 0'));
+  write('M', "VARIABLE x\nA == INSTANCE Abs\nInit == x = A!Zero\nNext == x' = x");
   writeFileSync(join(dir, 'M.cfg'), 'INIT Init NEXT Next');
   const files = { spec: join(dir, 'M.tla'), expired: deadlineAt(performance.now() + timeoutMs) };
   return openSpecification(files);
