@@ -165,7 +165,11 @@ describe('prove', () => {
   // Each proof costs half a second, so the options share a row.
   const options = { ...lib, ...max(1), rounds: 1, timeoutMs: 1e7, invariants: ['Zero'] };
   twins(top, async (input, given) => (await synod.prove(input, given)).verdict, [
-    neutral({ ...options, specification: 'Still' }, { specification: 'Spec' }, /^failed/),
+    neutral(
+      { ...options, allow: ['no-steps'], specification: 'Still' },
+      { specification: 'Spec' },
+      /^failed/,
+    ),
   ]);
 });
 
