@@ -1,7 +1,8 @@
 import { Checklist, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
-import { generateTypes, type Model } from '@synod/conformance';
+import { allowancesIn } from '@synod/compiler/internal';
+import { generateTypes } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
-import { waiveDroppedGuards, waiveUnnamedSteps } from '@synod/state-space/internal';
+import { type ExtendedSpace, waiveDroppedGuards, waiveUnnamedSteps } from '@synod/state-space/internal';
 import { warn } from '../../terminal/display.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import {
@@ -34,11 +35,11 @@ export async function typesCommand(
 }
 
 /** What a program that follows the generated types would leave unchecked. */
-function eventDoubts({ space }: Model): readonly Unchecked[] {
-  const checklist = new Checklist();
+function eventDoubts({ space }: { readonly space: ExtendedSpace }): readonly Unchecked[] {
+  const checklist = new Checklist([], allowancesIn(space.checks?.config));
   waiveUnnamedSteps(checklist, space);
   waiveDroppedGuards(checklist, space, 'innermost');
-  return checklist.conclude().unchecked.filter(({ status }) => status === 'waived');
+  return checklist.conclude().unchecked;
 }
 
 /** Uses the module's name unless it is not a TypeScript identifier, for example because it starts with a digit. */
