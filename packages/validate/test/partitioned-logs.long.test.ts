@@ -39,7 +39,7 @@ function project(logs: { readonly [name: string]: string }, fields: object = {})
     'map.json',
     JSON.stringify({ map: 1, spec: 'Order', partitionBy: '$.id', lines, ...fields }),
   );
-  const options: ValidateTracesOptions = { spec: write('Order.tla', spec), map };
+  const options: ValidateTracesOptions = { spec: write('Order.tla', spec), map, invariants: false };
   const files = Object.entries(logs).map(([name, steps]) => write(join('logs', name), logOf(steps)));
   return { dir: join(dir, 'logs'), files, options };
 }
@@ -81,7 +81,7 @@ it('does not pass a log with a line that it cannot map', async () => {
 it.each<[string, string, ValidateTracesOptions]>([
   ['diverges', 'Ship:b', {}],
   ['diverges', 'Pay:a Ship:a Ship:a', {}],
-  ['diverges', 'Pay:b', {}],
+  ['diverges', 'Pay:b', { invariants: true }],
   ['could not tell', 'Pay Ship:b', {}],
   ['could not tell', 'Lose:b', {}],
 ])('follows a log until it %s: %s %j', async (verdict, steps, extra) => {

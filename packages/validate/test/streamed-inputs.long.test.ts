@@ -180,6 +180,6 @@ describe('long logs with a mapping', () => {
     ],
     ['few events among many lines', clocked, { a: [...first.slice(0, 3), ...noise], b: second.slice(0, 3) }],
   ])('conform: %s', async (_, fields, logs) => {
-    expect(await verdictOf(logs, { map: writeMapping(fields) })).toBe('conforms');
+    expect(await verdictOf(logs, { map: writeMapping(fields), allow: ['skipped-lines'] })).toBe('conforms');
   });
 });

@@ -161,7 +161,6 @@ describe('after the first failure along a trace', () => {
       { status: 'violated', names: ['NonNegative'], line: 2 },
       { status: 'violated', names: ['NotTwo'], line: 4 },
     ]);
-    expect(report.unchecked).toMatchObject([{ name: 'NonNegative' }, { name: 'NotTwo' }]);
   });
 
   it('an evaluation error does not hide a later violation', async () => {

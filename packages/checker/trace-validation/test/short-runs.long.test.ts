@@ -81,7 +81,7 @@ Stays == [](x > 0 => [](x > 0))
     header,
     Array.from({ length: 100 }, () => ({ action: 'Add', params: [1] })),
   );
-  const { report, evidence } = reportRun(trace, model, ['run']);
+  const { report, evidence } = reportRun(trace, model, ['run'], {});
   expect(report.verdict).toBe('conforms');
   expect(renewalOf(evidence?.space).stateCount()).toBe(101);
 });

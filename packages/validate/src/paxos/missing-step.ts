@@ -45,10 +45,13 @@ export function tornStep(trace: Trace, before: History, { line, rule, slotKey }:
   const isChosen = (open: Line): boolean => before.chosen(key).some(({ index }) => index === open.index);
   if (rule === 'KeepsEarlierValue')
     return before.openVotes(line).some(isChosen) ? undefined : (promise({}) ?? tornProposal);
+  if (rule === 'AdoptsHighestVote') return promise({}) ?? tornProposal;
   if (rule === 'PromisedByQuorum')
     return quorum('phase1', before.promisesFor(line), line, (other) => promise({ node: other, ballot }));
-  // A promise or a vote may be repeated after a higher promise.
-  if (rule === 'PromisesIncrease') return promise({ node, ballot });
+  // A promise or a vote may be repeated after a higher one.
+  if (rule === 'VotesIncrease' && line.action === 'Accept')
+    return find({ action: 'Accept', group, slot, node, ballot, value });
+  if (rule === 'PromisesIncrease' || rule === 'VotesIncrease') return promise({ node, ballot });
   if (rule !== 'KeepsPromise' && rule !== 'ChosenByQuorum') return undefined;
   const vote = {
     action: 'Accept',
