@@ -37,7 +37,7 @@ function waiveUnexplored(
   { search, sample, initializations }: SearchResult,
   { replay, maxLatenessMs }: ScheduleOptions,
 ): void {
-  const { setup, validator, unfinishedStalls } = search;
+  const { setup, unfinishedStalls } = search;
   const { clockRead, randomDraw, cryptoDraw, timerBound, lateTimers, retainsState, caughtFailures } =
     setup.doubts;
   const skip = (name: string, waiver: Remark, reason?: string): void =>

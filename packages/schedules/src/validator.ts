@@ -39,15 +39,17 @@ export function mergeUnchecked(
   latest: readonly Unchecked[],
 ): readonly Unchecked[] {
   if (earlier === undefined) return latest;
-  const isIn = (list: readonly Unchecked[], check: Unchecked): boolean =>
-    list.some(
-      (other) =>
-        other.name === check.name && (other.waiver === check.waiver || (isLack(other) && isLack(check))),
-    );
   return [
     ...earlier.filter((check) => !isLack(check) || isIn(latest, check)),
     ...latest.filter((check) => !isLack(check) && !isIn(earlier, check)),
   ];
+}
+
+function isIn(list: readonly Unchecked[], check: Unchecked): boolean {
+  return list.some(
+    (other) =>
+      other.name === check.name && (other.waiver === check.waiver || (isLack(other) && isLack(check))),
+  );
 }
 
 function isLack({ waiver, name }: Unchecked): boolean {

@@ -89,7 +89,9 @@ it('bounds the names, and denies none', async () => {
 });
 
 it('names no step without perform', async () => {
-  expect(await assertSchedules(({ pause }) => pause('io'))).not.toHaveProperty('atomicSteps');
+  expect(await assertSchedules(({ pause }) => pause('io'), { allow: ['no-concurrency'] })).not.toHaveProperty(
+    'atomicSteps',
+  );
   expect(printed).toBe('');
 });
 

@@ -105,8 +105,8 @@ function interruptOnRun<T>(last: number): fc.Plugin<T> {
 }
 
 it.each([
-  ['hangs', undefined, { code: 'inconclusive' }],
-  ['then diverges', true, { code: 'diverges' }],
+  ['hangs', undefined, 'inconclusive'],
+  ['then diverges', true, 'diverges'],
   ['then conforms', false, undefined],
 ])('waits for a run that fast-check interrupts, and that %s', async (_, accepts, expected) => {
   vi.useFakeTimers();
@@ -128,7 +128,7 @@ it.each([
     (error: unknown) => error,
   );
   await vi.runAllTimersAsync();
-  expect(await result).toEqual(expected && expect.objectContaining(expected));
+  expect(((await result) as { code?: string } | undefined)?.code).toBe(expected);
 });
 
 it('accepts a regression example without steps', async () => {

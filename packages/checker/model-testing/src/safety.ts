@@ -79,10 +79,11 @@ export class Safety {
   /** Decides the invariants and properties, from the states so far. */
   decide(checklist: Checklist): void {
     const { invariants, properties, checks, namesWithoutModule = [] } = this.#model;
-    const check = (kind: Check['kind']) => (name: string) => ({ kind, name });
     const listed = [
-      ...(checks?.config?.invariants ?? namesWithoutModule).map(check('invariant')),
-      ...(checks?.config?.properties ?? []).map(check('property')),
+      ...(checks?.config?.invariants ?? namesWithoutModule).map(
+        (name): Check => ({ kind: 'invariant', name }),
+      ),
+      ...(checks?.config?.properties ?? []).map((name): Check => ({ kind: 'property', name })),
     ];
     for (const entry of listed) {
       const error = this.#errors.get(entry.name);

@@ -82,8 +82,9 @@ export class ModelValidator implements Validator {
 
   conclude(checklist: Checklist): void {
     // Most runs get no full report, so these two are judged by the actions of all.
-    const isOwn = ({ waiver }: Unchecked): boolean => waiver === 'dropped-parameter' || waiver === 'no-steps';
-    checklist.addUnchecked((this.#unchecked ?? []).filter((check) => !isOwn(check)));
+    checklist.addUnchecked(
+      (this.#unchecked ?? []).filter(({ waiver }) => waiver !== 'dropped-parameter' && waiver !== 'no-steps'),
+    );
     for (const check of checklist.pending('invariant', 'property'))
       checklist.pass(check, { unit: 'states', count: Math.max(1, this.stateCount) });
     const idle = { kind: 'action', name: 'Idle' } as const;

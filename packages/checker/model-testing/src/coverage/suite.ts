@@ -112,7 +112,14 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
   let paths: Paths | undefined;
   return {
     add(files, outcome) {
-      const trace = countTrace(files, judge(files, outcome), { measure, limits }, tally, warnings);
+      const validation = outcome.type === 'judged' ? outcome.validation : undefined;
+      if (validation !== undefined && validation.space !== listedSpace) {
+        listedSpace = validation.space;
+        const { unchecked } = coverageChecklist(listedSpace).conclude();
+        checklist.addUnchecked(unchecked.filter(({ kind }) => kind !== 'invariant' && kind !== 'property'));
+      }
+      const judged = validation?.outcome.conforms ? judge(files, validation, options, checklist) : outcome;
+      const trace = countTrace(files, judged, { measure, limits }, tally, warnings);
       traces.push(trace);
       addTraceCheck(checklist, trace);
       return trace;
@@ -145,32 +152,30 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
       };
     },
   };
+}
 
-  /** The verdict of `synod validate` on a trace whose events match, with its invariants and remarks. */
-  function judge(files: readonly string[], outcome: TraceOutcome): TraceOutcome {
-    if (outcome.type !== 'judged') return outcome;
-    const { space, trace, warnings: uncompared } = outcome.validation;
-    if (space !== listedSpace) {
-      const { unchecked } = coverageChecklist(space).conclude();
-      checklist.addUnchecked(unchecked.filter(({ kind }) => kind !== 'invariant' && kind !== 'property'));
-      listedSpace = space;
-    }
-    if (!outcome.validation.outcome.conforms) return outcome;
-    const { expired = () => false } = limits ?? {};
-    const model = {
-      name: graphName,
-      warnings: [],
-      judge: (run: Trace, search: SearchOptions) =>
-        validateAgainstSpace(run, { space, guards: undefined, checkHeader: () => uncompared }, search),
-    };
-    const report = reportInMemory(trace, { model, files, options: { expired } });
-    const { verdict, events, reason = headline(report) ?? 'inconclusive', unchecked = [] } = report;
-    if (verdict === 'could not tell') return { type: verdict, events, reason };
-    if (verdict === 'diverges') return { ...outcome, reason };
-    // Whether there is any step is judged for all traces together.
-    checklist.addUnchecked(unchecked.filter(({ waiver }) => waiver !== 'no-steps'));
-    return { type: 'judged', validation: outcome.validation };
-  }
+/** The verdict of `synod validate` on a trace whose events match, with its invariants. Lists its remarks. */
+function judge(
+  files: readonly string[],
+  validation: Validation,
+  { against: name, limits }: CoverageSuiteOptions,
+  checklist: Checklist,
+): TraceOutcome {
+  const { space, trace, warnings: uncompared } = validation;
+  const { expired = () => false } = limits ?? {};
+  const model = {
+    name,
+    warnings: [],
+    judge: (run: Trace, search: SearchOptions) =>
+      validateAgainstSpace(run, { space, guards: undefined, checkHeader: () => uncompared }, search),
+  };
+  const report = reportInMemory(trace, { model, files, options: { expired } });
+  const { verdict, events, reason = headline(report) ?? 'inconclusive', unchecked = [] } = report;
+  if (verdict === 'could not tell') return { type: verdict, events, reason };
+  if (verdict === 'diverges') return { type: 'judged', validation, reason };
+  // Whether there is any step is judged for all traces together.
+  checklist.addUnchecked(unchecked.filter(({ waiver }) => waiver !== 'no-steps'));
+  return { type: 'judged', validation };
 }
 
 function countTrace(
