@@ -288,7 +288,7 @@ describe('a vector clock that counts ignored lines', () => {
     const brief = [...b, release('b', { a: 3, r: 2, b: 3 })];
     expect(await verdict(byClock, brief, relay, holding)).toBe('diverges');
     expect(await verdict(byClock, [acquire('b', { b: 1 }), release('b', { b: 2 })], relay, holding)).toBe(
-      'conforms',
+      'could not tell',
     );
   });
 

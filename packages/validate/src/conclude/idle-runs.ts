@@ -9,6 +9,8 @@ export const isPartial = ({ shard }: Findings): boolean =>
 const isEmptiness = ({ waiver }: Unchecked): boolean =>
   waiver === 'no-steps' || waiver === 'nothing-to-check';
 
+const modelOf = ({ spec, cfg }: TraceReport): string => `${spec} ${cfg}`;
+
 /**
  * Judges emptiness per command. A run that takes no step, or has no commit or decision, keeps its doubt only if every run of
  * its specification is like that. Otherwise that is a line about scope, as it is in a shard, which cannot know.
@@ -17,7 +19,6 @@ export function excuseIdleRuns(found: Findings): Findings {
   const active = found.executions.filter(
     ({ matched, unchecked = [] }) => matched > 0 && !unchecked.some(isEmptiness),
   );
-  const modelOf = ({ spec, cfg }: TraceReport): string => `${spec} ${cfg}`;
   const exercised = new Set(active.map(modelOf));
   const excuse = (report: TraceReport): TraceReport => {
     if (!exercised.has(modelOf(report)) && !isPartial(found)) return report;

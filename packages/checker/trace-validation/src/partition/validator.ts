@@ -33,7 +33,6 @@ import { locatedLimit, timeoutError } from '../search/search.js';
 import { arrayArchive, type EventArchive } from '../stream/history.js';
 import { RunValidator } from '../stream/run-validator.js';
 import { blockEvents } from '../stream/sizes.js';
-import { withInstance } from '../text/instances.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { FinishedInstances, type SearchTarget } from './finished.js';
 import { Histories } from './histories.js';
