@@ -1,11 +1,5 @@
 // Derives the verdict and the result of a check from the results of its phases.
-import {
-  type Checklist,
-  type Conclusion,
-  describeCheck,
-  type Unchecked,
-  uncheckedLines,
-} from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, describeCheck, uncheckedLines } from '@synod/checklist/internal';
 import { formatError } from '@synod/tla';
 import { thousands } from '@synod/tla/internal';
 import { actionCoverage } from './action-coverage.js';

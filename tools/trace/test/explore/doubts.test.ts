@@ -110,7 +110,7 @@ S == x = 1 /\ [][x <= Len(Log) /\ Log[x].n = x - 1 /\ x' = x + 1]_x`;
   const cfg = `SPECIFICATION S CHECK_DEADLOCK FALSE\n${allowance && `\\* synod: allow ${allowance}`}`;
   const result = await run(definitions, cfg, { hasPage: false });
   expect(result.status).toBe(status);
-  if (status === 1) expect(result.texts[0]).toMatch(/log\.ndjson:3[^]*false: Log\[x\]\.n = x - 1/);
+  expect(/log\.ndjson:3[^]*false: Log\[x\]\.n = x - 1/.test(result.texts[0] ?? '')).toBe(values.includes(7));
 });
 
 describe('a PlusCal algorithm', () => {

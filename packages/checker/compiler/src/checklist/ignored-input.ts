@@ -2,7 +2,6 @@
 import { remarkOn, type Unchecked } from '@synod/checklist/internal';
 import { type Config, InputError, modelValue } from '@synod/tla';
 import { findAlgorithm } from '../parse/pluscal.js';
-import type { Module } from '../parse/syntax.js';
 import { link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { namesIn } from '../resolve/lookup.js';
@@ -104,8 +103,7 @@ const terminationPattern = /\bPlusCal\s+options\s*\([^)]*\btermination\b/i;
 
 /** The translator implements this option by adding a PROPERTY to the cfg file, which Synod never writes. */
 export function terminationOption(modules: Modules, root: string, config: Config): readonly Unchecked[] {
-  const asks = ({ lines }: Module): boolean => terminationPattern.test(lines.join('\n'));
-  if (!modules.values().some(asks)) return [];
+  if (!modules.values().some(({ lines }) => terminationPattern.test(lines.join('\n')))) return [];
   const { names, context } = link(modules, root, config).scope;
   const name = 'Termination';
   return [...context.scopes.values()].flatMap(({ module }): readonly Unchecked[] => {

@@ -146,6 +146,11 @@ const samplers: ReadonlySet<string> = new Set([
   'OptionGuess',
 ]);
 
+const isSampler = (formula: Formula): boolean =>
+  formula.op === 'call'
+    ? isLibrary(formula.definition) && samplers.has(formula.definition.name.replace(/.*!/, ''))
+    : formula.op === 'builtin' && samplers.has(formula.name);
+
 /**
  * A choice of which the search tries only one outcome. It is `isInStep` if an action or the initial predicate makes it, and
  * not a check, a constraint or a constant, which is drawn once.
@@ -154,10 +159,6 @@ export function sampledChoice(
   lowered: Lowered,
 ): { readonly choice: Formula; readonly isInStep: boolean } | undefined {
   const { init, next, properties, lowering } = lowered;
-  const isSampler = (formula: Formula): boolean =>
-    formula.op === 'call'
-      ? isLibrary(formula.definition) && samplers.has(formula.definition.name.replace(/.*!/, ''))
-      : formula.op === 'builtin' && samplers.has(formula.name);
   const isConstant = (formula: Formula): boolean =>
     formula.op === 'call' && formula.arguments.length === 0 && lowering.facts.isConstant(formula);
   const steps = [init, next ?? []].flat();
