@@ -1,4 +1,5 @@
-import type { Remark } from './remarks.js';
+import type { DoubtName } from './doubts.js';
+import type { WarningName } from './warnings.js';
 
 /** What a check is about. */
 export type CheckKind =
@@ -37,11 +38,11 @@ export interface Unchecked extends Check {
   /** An `undecided` check makes the run inconclusive. A `waived` one does not. */
   readonly status: 'undecided' | 'waived';
   /** The name of the doubt or the warning. A waived check without one is outside the scope of the run. */
-  readonly waiver?: Remark;
+  readonly waiver?: DoubtName | WarningName;
   /** For a waived doubt: the allowance that accepts it. */
   readonly allowedBy?: string;
   /** The same name, if the option `deny` rejects it. */
-  readonly deniedWaiver?: Remark;
+  readonly deniedWaiver?: DoubtName | WarningName;
   /** A human-readable explanation. Its wording may change. */
   readonly reason: string;
 }

@@ -1,13 +1,12 @@
 import type { Check, Unchecked } from './check.js';
 import { type DoubtName, doubts, isDoubt } from './doubts.js';
-import { retired } from './retired.js';
 import { scopes } from './scopes.js';
 import { isWarning, type WarningName, warnings } from './warnings.js';
 
 /** Why a check did not simply pass: a doubt, a warning, or a limit of the scope. */
-export type Remark = DoubtName | WarningName | keyof typeof scopes | keyof typeof retired;
+export type Remark = DoubtName | WarningName | keyof typeof scopes;
 
-const reasons = { ...doubts, ...warnings, ...scopes, ...retired };
+const reasons = { ...doubts, ...warnings, ...scopes };
 
 /** The default explanation of a remark. */
 export function reasonFor(remark: Remark): string {

@@ -14,7 +14,7 @@ export function uncheckedLines(unchecked: readonly Unchecked[]): readonly string
     const checks = [...new Set(group.map(describeCheck))];
     const line = `${labelOf(first)}: ${checks.join(', ')}: ${first.reason}`;
     const remedy = howToAllow(first, checks.length === 1);
-    return remedy === undefined ? line : `${line}. ${remedy}`;
+    return remedy === undefined ? line : `${line.replace(/\.$/, '')}. ${remedy}`;
   });
 }
 
