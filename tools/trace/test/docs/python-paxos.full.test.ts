@@ -72,7 +72,9 @@ describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
     return checkTrace(joinTraces(await Promise.all(parts)), model, files).report;
   }
 
-  const validateLogs = () => validateTraces([join(scratch, 'logs')], { together: true });
+  // Some scenarios end before a decision.
+  const validateLogs = () =>
+    validateTraces([join(scratch, 'logs')], { together: true, allow: ['nothing-to-check'] });
 
   it.each([...new Set(bugs.map(([, name]) => name))])('conforms in the scenario %s', async (name) => {
     expect(scenario(name)).toMatch(/^ballot \d, prepare: promised by a1/);

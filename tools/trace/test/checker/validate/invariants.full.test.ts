@@ -85,7 +85,7 @@ it('compares an empty JSON object with TLA+ values under --engine tlc', { timeou
   const files = emptyObjectCases.map(({ header, events }, i) =>
     writeTrace(`shelf${i}.ndjson`, [{ trace: 1, spec: 'Shelf', ...header }, ...events]),
   );
-  const reports = await validateWithTlc([...files, '--spec', 'Shelf.tla']);
+  const reports = await validateWithTlc([...files, '--spec', 'Shelf.tla', '--allow', 'skipped-lines']);
   const results = reports.map(({ verdict, warnings }) => [
     verdict,
     warnings[0]?.replace(/^[^:]*/, 'run').split(': {} ')[0],
@@ -131,10 +131,10 @@ describe.each(['spec', 'graph', 'tlc'])('the %s engine', (engine) => {
       1,
       expect.stringContaining('dial.ndjson:3: property Grows'),
     ]);
-    const waived = await run(['Up', 'Down']);
+    const waived = await run(['Up', 'Down'], '--no-invariants');
     expect([waived.status, waived.stdout]).toEqual([
       0,
-      expect.stringContaining('not checked: property Grows'),
+      expect.stringContaining('property Grows: disabled by --no-invariants'),
     ]);
   });
 
