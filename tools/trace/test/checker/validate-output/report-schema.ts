@@ -89,6 +89,8 @@ const suggestion = z.strictObject({
 
 const unchecked = z.array(
   z.strictObject({
+    allowedBy: z.string().optional(),
+    deniedWaiver: z.string().optional(),
     kind: z.string(),
     name: z.string(),
     status: z.enum(['undecided', 'waived']),
