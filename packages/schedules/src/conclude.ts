@@ -26,13 +26,13 @@ export function decideSearch(checklist: Checklist, result: SearchResult, options
     checklist.leaveUndecided(schedulesCheck, 'the scenario logged no step of the specification');
   else {
     checklist.pass(schedulesCheck, { unit: 'runs', count: search.schedules });
-    waiveUnexplored(checklist, result, options);
-    waiveUnshown(checklist, search);
+    listUnexplored(checklist, result, options);
+    listUnshown(checklist, search);
     validator.conclude(checklist);
   }
 }
 
-function waiveUnexplored(
+function listUnexplored(
   checklist: Checklist,
   { search, sample, initializations }: SearchResult,
   { replay, maxLatenessMs }: ScheduleOptions,
@@ -90,7 +90,7 @@ function doubtRaces(checklist: Checklist, { isSerial, hasDecided, endsEarly, val
 }
 
 /** What the scenario itself has kept the search from finding. */
-function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
+function listUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Remark, reason?: string): void =>
     checklist.remark({ kind: 'search', name }, waiver, reason);
   const { atomicAwaits, joins } = review.observer;

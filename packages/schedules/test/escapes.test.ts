@@ -14,7 +14,7 @@ import { createGzip, gzip, gzipSync } from 'node:zlib';
 import type { Remark } from '@synod/checklist/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ScheduleContext, ScheduleScenario } from '../src/index.js';
-import { check, outcome, silenceWarnings, steps, waiversOf } from './steps.js';
+import { check, outcome, remarksOf, silenceWarnings, steps } from './steps.js';
 
 silenceWarnings();
 
@@ -127,7 +127,7 @@ it.each<[string, ScheduleScenario, Remark]>([
   ['the time after I/O', ({ pause }) => pause('io').then(() => new Date()), 'virtual-time'],
   ['an endless interval', () => setInterval(() => undefined, 5), 'timer-bound'],
 ])('%s limits the scope', async (_, scenario, waiver) => {
-  expect(waiversOf(await check(scenario))).toEqual([waiver]);
+  expect(remarksOf(await check(scenario))).toEqual([waiver]);
 });
 
 it('ends a loop that waits for the clock', async () => {
@@ -158,7 +158,7 @@ describe('state that outlives a run', () => {
 
   it('is a waiver if it changes only microtasks', async () => {
     let value: number | undefined;
-    expect(waiversOf(await check(async () => (value ??= await Promise.resolve(1))))).toEqual([
+    expect(remarksOf(await check(async () => (value ??= await Promise.resolve(1))))).toEqual([
       'retained-state',
     ]);
   });

@@ -4,12 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { writeFiles } from '@synod/testing';
 import { expect, it, vi } from 'vitest';
 import { assertSchedules, failSchedule, type ScheduleScenario } from '../src/index.js';
-import { expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+import { expectReplayableFailure, outcome, remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
 const listed = async (scenario: ScheduleScenario) =>
-  waiversOf(await assertSchedules(scenario, { maxOverlaps: 0 }));
+  remarksOf(await assertSchedules(scenario, { maxOverlaps: 0 }));
 
 const increments =
   (wraps: 'query' | 'handler' | 'nothing', isAtomic = false): ScheduleScenario =>
@@ -114,7 +114,7 @@ it.each<[string, (charges: number) => unknown]>([
 ])('fails on an assertion of %s that the code catches, unless that is allowed', async (_, check) => {
   const allow = ['caught-assertion'] as const;
   expect(await expectReplayableFailure(payments(check, false))).toContain("allow: ['caught-assertion']");
-  expect(waiversOf(await assertSchedules(payments(check, false), { allow }))).toEqual(allow);
+  expect(remarksOf(await assertSchedules(payments(check, false), { allow }))).toEqual(allow);
   expect(await listed(payments(check, true))).toEqual([]);
 });
 

@@ -4,7 +4,7 @@ import { stat } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { ScheduleScenario } from '../src/index.js';
-import { check, orders, type Program, silenceWarnings, waiversOf } from './steps.js';
+import { check, orders, type Program, remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
@@ -248,7 +248,7 @@ it('advances all clocks together', async () => {
     await sleep(3000);
     expect(read()).toEqual(before.map((time) => time + 3000));
   });
-  expect(waiversOf(report)).toEqual(['virtual-time']);
+  expect(remarksOf(report)).toEqual(['virtual-time']);
 });
 
 it('keeps the order of timers consistent with a time that was read', async () => {
@@ -259,5 +259,5 @@ it('keeps the order of timers consistent with a time that was read', async () =>
     const expected = Date.now() - start < 50 ? 'short' : 'long';
     expect(await Promise.race([long, sleep(50, 'short')])).toBe(expected);
   });
-  expect(waiversOf(report)).toEqual(['virtual-time', 'late-timers']);
+  expect(remarksOf(report)).toEqual(['virtual-time', 'late-timers']);
 });

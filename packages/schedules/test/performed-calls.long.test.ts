@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { writeFiles } from '@synod/testing';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { assertSchedules } from '../src/index.js';
-import { silenceWarnings, waiversOf } from './steps.js';
+import { remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
@@ -105,7 +105,7 @@ it('samples each handler that a choice selects', async () => {
     },
     { maxOverlaps: 0 },
   );
-  expect(waiversOf(report)).toEqual(['not-interleaved']);
+  expect(remarksOf(report)).toEqual(['not-interleaved']);
 });
 
 it('keeps the awaits of concurrent searches apart', async () => {
@@ -127,7 +127,7 @@ it.each([
   });
   await once(socket, 'connect');
   const request = promisify(handler(`(socket, done) => { ${body}; }`));
-  expect(waiversOf(await search(() => request(socket)))).toEqual(waivers);
+  expect(remarksOf(await search(() => request(socket)))).toEqual(waivers);
 });
 
 it('ignores the callbacks of other tests that run meanwhile', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { assertSchedules, type ScheduleScenario } from '../src/index.js';
-import { expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+import { expectReplayableFailure, outcome, remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
@@ -24,7 +24,7 @@ const polling =
   };
 
 it('bounds a polling loop with I/O', async () => {
-  expect(waiversOf(await assertSchedules(polling('done')))).toContain('timer-bound');
+  expect(remarksOf(await assertSchedules(polling('done')))).toContain('timer-bound');
 });
 
 it('does not pass one that never ends, or that gives up', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { assertSchedules, type ScheduleScenario } from '../src/index.js';
-import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+import { check, expectReplayableFailure, outcome, remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
@@ -45,7 +45,7 @@ it('ends at its budget or at maxSchedules, and says what it covered', async () =
   const report = await check(scenario, { budgetMs: 20 });
   expect(report).toMatchObject({ mode: 'random', sample: { seed: 1, longest: 1, lastNewState: 1 } });
   expect(report.sample?.elapsedMs).toBeGreaterThanOrEqual(20);
-  expect(waiversOf(report)).toEqual(['simulation']);
+  expect(remarksOf(report)).toEqual(['simulation']);
   expect((await check(scenario, { budgetMs: 1e9, maxSchedules: 5 })).schedules).toBe(5);
   expect(await outcome(check(scenario, { budgetMs: 0 }))).toMatch(/^options/);
 });

@@ -14,9 +14,9 @@ import {
   expectReplayableFailure,
   orders,
   outcome,
+  remarksOf,
   silenceWarnings,
   steps,
-  waiversOf,
 } from './steps.js';
 
 silenceWarnings();
@@ -41,7 +41,7 @@ describe('perform', () => {
       expectReplayableFailure(counter(false)),
       check(counter(true), { maxOverlaps: 0 }),
     ]);
-    expect([report.schedules, waiversOf(report)]).toEqual([20, ['not-interleaved', 'ordered-replies']]);
+    expect([report.schedules, remarksOf(report)]).toEqual([20, ['not-interleaved', 'ordered-replies']]);
   });
 
   it('reports an unhandled rejection in the work', async () => {
@@ -103,7 +103,7 @@ describe('one-time initialization', () => {
   };
 
   it('happens before the search, which lists it', async () => {
-    expect(waiversOf(await check(lazy('Ok')))).toEqual(['retained-state']);
+    expect(remarksOf(await check(lazy('Ok')))).toEqual(['retained-state']);
     expect(await outcome(check(lazy('Bad')))).toMatch(/^diverges/);
   });
 

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import { stoppedTimers } from '../src/search/lazy-start.js';
 import { cache, coarseClock, startsOnce } from './lazy-library.js';
-import { outcome, silenceWarnings, waiversOf } from './steps.js';
+import { outcome, remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
@@ -40,8 +40,8 @@ it.each([
 ] as const)('warms up a library that calls %s once', async (set, lasting) => {
   onTestFinished(() => stoppedTimers.clear());
   const scenario = callers(startsOnce(set));
-  expect(waiversOf(await assertSchedules(scenario))).toEqual(['retained-state', ...lasting]);
-  expect(waiversOf(await assertSchedules(scenario))).toEqual(lasting);
+  expect(remarksOf(await assertSchedules(scenario))).toEqual(['retained-state', ...lasting]);
+  expect(remarksOf(await assertSchedules(scenario))).toEqual(lasting);
 });
 
 it('does not warm up a cache that the test has left outside its scenario', async () => {

@@ -39,7 +39,7 @@ const scopes = Object.entries({
   simulation: /^the other schedules$/,
 });
 
-export function waiversOf({ unchecked }: ScheduleReport): readonly unknown[] {
+export function remarksOf({ unchecked }: ScheduleReport): readonly unknown[] {
   return unchecked.map(
     ({ waiver, name }) => waiver ?? scopes.find(([, subject]) => subject.test(name))?.[0] ?? name,
   );

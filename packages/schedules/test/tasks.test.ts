@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { DoubtName } from '@synod/checklist/internal';
 import { expect, it } from 'vitest';
 import { assertSchedules, type Scenario, type ScenarioContext, type ScheduleScenario } from '../src/index.js';
-import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+import { check, expectReplayableFailure, outcome, remarksOf, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
@@ -25,7 +25,7 @@ const withdrawals =
 it('runs an assertion after the tasks that the scenario awaits', async () => {
   for (const search of [check, (scenario: ScheduleScenario) => assertSchedules(scenario)]) {
     expect(await outcome(search(withdrawals(false)))).toMatch(/^diverges: .*overdrawn/s);
-    expect(waiversOf(await search(withdrawals(true)))).toEqual([]);
+    expect(remarksOf(await search(withdrawals(true)))).toEqual([]);
   }
 });
 
@@ -72,7 +72,7 @@ it('keeps the winner of a race', async () => {
 it('does not let an expected failure hide another', async () => {
   const scenario: ScheduleScenario = ({ spawn }) =>
     Promise.allSettled([spawn('a', fail), spawn('b', () => JSON.parse(''))]);
-  expect(waiversOf(await assertSchedules(scenario, { allow: ['caught-failure'] }))).toEqual([
+  expect(remarksOf(await assertSchedules(scenario, { allow: ['caught-failure'] }))).toEqual([
     'caught-failure',
     'caught-failure',
   ]);
@@ -102,9 +102,9 @@ it.each<[DoubtName, ScheduleScenario]>([
   expect(await outcome(assertSchedules(scenario))).toMatch(
     new RegExp(`^inconclusive.*allow: \\['${doubt}'`, 's'),
   );
-  expect(waiversOf(await assertSchedules(scenario, { allow }))).toEqual(allow);
-  expect(waiversOf(await assertSchedules(together))).toEqual([]);
-  expect(waiversOf(await assertSchedules(together, { allow }))).toEqual(['unused-allowance']);
+  expect(remarksOf(await assertSchedules(scenario, { allow }))).toEqual(allow);
+  expect(remarksOf(await assertSchedules(together))).toEqual([]);
+  expect(remarksOf(await assertSchedules(together, { allow }))).toEqual(['unused-allowance']);
 });
 
 it('explains the hang of a task that is awaited before its partner is spawned', async () => {
@@ -130,5 +130,5 @@ it('runs a Scenario with a hand-written context too', async () => {
   };
   scenario(double);
   expect(labels).toEqual(['a', 'b']);
-  expect(waiversOf(await check(scenario))).toEqual([]);
+  expect(remarksOf(await check(scenario))).toEqual([]);
 });

@@ -8,8 +8,8 @@ import {
   orders,
   outcome,
   type Program,
+  remarksOf,
   silenceWarnings,
-  waiversOf,
 } from './steps.js';
 
 silenceWarnings();
@@ -170,14 +170,14 @@ describe('late timers', () => {
   };
 
   it('are listed only if they could change an order', async () => {
-    expect(waiversOf(await check(work(105)))).toEqual(['late-timers']);
-    expect(waiversOf(await check(() => Promise.all([sleep(5), sleep(10)]).then(() => sleep(1))))).toEqual([]);
+    expect(remarksOf(await check(work(105)))).toEqual(['late-timers']);
+    expect(remarksOf(await check(() => Promise.all([sleep(5), sleep(10)]).then(() => sleep(1))))).toEqual([]);
   });
 
   it('are explored up to maxLatenessMs', async () => {
     await expectReplayableFailure(work(105), { maxLatenessMs: 1 });
     await expectReplayableFailure(work(149), { maxLatenessMs: 1 });
-    expect(waiversOf(await check(work(150), { maxLatenessMs: 1 }))).toEqual([]);
+    expect(remarksOf(await check(work(150), { maxLatenessMs: 1 }))).toEqual([]);
   });
 
   it('show on the clock', async () => {

@@ -6,7 +6,7 @@ import { reportTrace } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { assertSchedules, type ScheduleScenario } from '../src/index.js';
-import { check, outcome, silenceWarnings, steps, waiversOf, withoutSeed } from './steps.js';
+import { check, outcome, remarksOf, silenceWarnings, steps, withoutSeed } from './steps.js';
 
 silenceWarnings();
 
@@ -95,7 +95,7 @@ it('passes only a complete search, or a random one that says so', async () => {
   const { coverage } = await check(scenario, { maxSchedules: 3 });
   expect(coverage).toEqual({ states: 3, actions: ['Ok', 'Set'], missedActions: ['Bad'] });
   const random = await check(scenario, { seed: 1, maxSchedules: 20 });
-  expect([random.mode, random.schedules, waiversOf(random)]).toEqual(['random', 20, ['simulation']]);
+  expect([random.mode, random.schedules, remarksOf(random)]).toEqual(['random', 20, ['simulation']]);
 });
 
 it('lists an Idle that Next omits, and a liveness property', async () => {
@@ -105,7 +105,7 @@ it('lists an Idle that Next omits, and a liveness property', async () => {
     'M.cfg': 'INIT Init NEXT Next PROPERTY Live',
   });
   const report = await assertSchedules(join(dir, 'M.tla'), ({ log }) => log('A'));
-  expect(waiversOf(report)).toEqual(['Live', 'unused-action']);
+  expect(remarksOf(report)).toEqual(['Live', 'unused-action']);
 });
 
 it.each([

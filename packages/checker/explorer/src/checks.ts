@@ -29,7 +29,7 @@ export interface Decision extends Pick<ResultDetails, 'passed' | 'unchecked'> {
   readonly conclusion: Conclusion;
 }
 
-/** Without a waiver, an incomplete check makes the run inconclusive. */
+/** Without a remark, an incomplete check makes the run inconclusive. */
 type Incomplete = Pick<IncompleteCheck, 'status' | 'reason'> & { readonly waiver?: Remark };
 
 type Outcome =
@@ -81,7 +81,7 @@ export function decideChecks(
     checklist.add(stateSpace);
     checklist.fail(stateSpace);
   }
-  if (results.liveness?.isConstrained === true) waiveUnfairPrefixes(checklist, job);
+  if (results.liveness?.isConstrained === true) listUnfairPrefixes(checklist, job);
   if (violation?.kind === 'unmatched') {
     checklist.add(theLog);
     checklist.fail(theLog);
@@ -106,7 +106,7 @@ export function decideChecks(
  * As in TLC, a nested safety formula such as `P => []Q` is checked only on fair behaviours. A constraint can cut all of
  * those off after a violation, and so hide one that lies within it.
  */
-function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job): void {
+function listUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job): void {
   if (lowered.fairness.length === 0) return;
   for (const { name, temporal } of lowered.properties) {
     if (temporal.every((part) => isPureLiveness(part, lowered.lowering))) continue;
@@ -212,7 +212,7 @@ function record(
   return { conclusion, passed: conclusion.passed.filter(isPublic), unchecked };
 }
 
-/** The waiver of a check that an option disables. */
+/** The remark of a check that an option disables. */
 function skipped(check: ListedCheck, request: Request): Incomplete | undefined {
   const {
     invariants,
@@ -358,7 +358,7 @@ function conditionsOutcome(job: Job, results: PhaseResults): Outcome {
   return results.judgements?.length === total ? { ...open, waiver: 'untested-condition' } : open;
 }
 
-/** No waiver applies to the goal of `until`: a search that misses it has refuted it, or has not decided it. */
+/** No remark applies to the goal of `until`: a search that misses it has refuted it, or has not decided it. */
 function goalOutcome(job: Job, results: PhaseResults): Outcome {
   const { ending, left = 0 } = results.search;
   if (ending.type === 'reached') return { status: 'passed', examined: ending.path.length };

@@ -26,7 +26,7 @@ export function constantConditions(unwitnessed: readonly Probe[], scope: string)
   return [...new Set(unwitnessed.map(({ check }) => check.name))].flatMap((name): readonly Doubt[] => {
     const own = unwitnessed.filter(({ check }) => check.name === name);
     const probe = own.find(({ isDecisive }) => isDecisive === true) ?? own[0];
-    if (probe === undefined || own.some(hasOwnWaiver)) return [];
+    if (probe === undefined || own.some(hasOwnRemark)) return [];
     const { check, subject, isDecisive } = probe;
     const reason = explanation(probe, scope);
     if (isDecisive === true)
@@ -37,7 +37,7 @@ export function constantConditions(unwitnessed: readonly Probe[], scope: string)
   });
 }
 
-export const hasOwnWaiver = ({ role }: Probe): boolean => role === 'premise' || role === 'abstract step';
+export const hasOwnRemark = ({ role }: Probe): boolean => role === 'premise' || role === 'abstract step';
 
 /** Appends the string that the model never assigns, if there is one. */
 export const withCause = (observation: string, cause: string | undefined): string =>

@@ -10,7 +10,7 @@ import {
 } from '@synod/compiler/internal';
 import { bestEffort } from './best-effort.js';
 import { conditionsResult } from './conditions.js';
-import { constantConditions, hasOwnWaiver, trueByForm, withCause } from './constant-conditions.js';
+import { constantConditions, hasOwnRemark, trueByForm, withCause } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
 import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
 import type { Doubt, PhaseResults } from './phases.js';
@@ -72,11 +72,11 @@ function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonl
       continue;
     if (isTemporal && (!held.includes(check.name) || fair?.unsatisfiable !== undefined)) continue;
     if ((isTemporal ? fair : search.witnessed) === undefined) {
-      if (hasOwnWaiver(probe) || probe.isDecisive === true) unknown.add(check.name);
+      if (hasOwnRemark(probe) || probe.isDecisive === true) unknown.add(check.name);
     } else if (parent === undefined || hasWitness(parent)) unwitnessed.push(probe);
   }
   doubts.push(
-    ...unwitnessed.filter(hasOwnWaiver).map((probe) => withoutWitness(probe, scope)),
+    ...unwitnessed.filter(hasOwnRemark).map((probe) => withoutWitness(probe, scope)),
     ...constantConditions(unwitnessed, scope),
   );
   if (unknown.size === 0) return doubts;

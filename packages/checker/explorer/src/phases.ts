@@ -9,7 +9,7 @@ import type { AlwaysPossibleResult } from './result.js';
 import { hasTemporalProperties, notStarted, type Search, searchStates } from './search.js';
 import type { UnmatchedLine } from './trace.js';
 
-/** A waiver for a check of the model, or for a part of the run that is listed only if it is in doubt. */
+/** A remark for a check of the model, or for a part of the run that is listed only if it is in doubt. */
 export interface Doubt extends Check {
   readonly waiver: Remark;
   readonly reason: string;

@@ -41,7 +41,7 @@ P == ${definition}
   );
 }
 
-async function waiversOf(definition: string, cfg: string, options: CheckModelOptions = {}) {
+async function remarksOf(definition: string, cfg: string, options: CheckModelOptions = {}) {
   const { conclusion, result } = await runCheck(model(definition, cfg), options, {
     optionName: (name) => name,
     aroundSearch: (search) => search(),
@@ -159,8 +159,8 @@ const pairs: Record<string, readonly [string, string][]> = {
 
 describe.each(Object.entries(pairs))('%s', (waiver, rows) => {
   it.each(rows)('%s: %s', async (cfg, text) => {
-    expect(await waiversOf(text.replace(/«(.*)¦.*»/, '$1'), cfg)).toEqual([waiver]);
-    expect(await waiversOf(text.replace(/«.*¦(.*)»/, '$1'), cfg)).toEqual([]);
+    expect(await remarksOf(text.replace(/«(.*)¦.*»/, '$1'), cfg)).toEqual([waiver]);
+    expect(await remarksOf(text.replace(/«.*¦(.*)»/, '$1'), cfg)).toEqual([]);
   });
 });
 
@@ -168,7 +168,7 @@ it.each([{ workers: 2 }, { memoize: false }, { depthFirst: true }])(
   'reports the same with %j',
   async (options) => {
     const property = raw`C(x)!Spec /\ C(y \div 41)!Spec /\ [](x = N => x > 0) /\ (x > N ~> y = 0)`;
-    expect(await waiversOf(property, 'PROPERTY P', options)).toEqual([
+    expect(await remarksOf(property, 'PROPERTY P', options)).toEqual([
       'no-abstract-step',
       'unreached-premise',
     ]);
@@ -177,26 +177,26 @@ it.each([{ workers: 2 }, { memoize: false }, { depthFirst: true }])(
 
 it('seeks no witness in a quantifier that the property skips', async () => {
   const property = raw`[][(\E i, j, k \in x..9999 : i + j + k > 0 /\ x' = 99) \/ Right \/ Up]_<<x, y>>`;
-  expect(await waiversOf(property, 'PROPERTY P')).toEqual([]);
+  expect(await remarksOf(property, 'PROPERTY P')).toEqual([]);
 });
 
 it.each([
   raw`(x > 0 \/ \E i \in 0..x * 10000000 : i = y) => y >= 0`,
   raw`~(x = 0 /\ (0..x * 10000000) \ {y + 1} = {})`,
 ])('accepts a set that would be too large without the guard before it: %s', async (invariant) => {
-  expect(await waiversOf(invariant, 'INVARIANT P')).toEqual([]);
+  expect(await remarksOf(invariant, 'INVARIANT P')).toEqual([]);
 });
 
 it('seeks the witness of a loop only where the disjuncts before it are false', async () => {
   const invariant = (side: string): string =>
     raw`(x > 1 \/ \E i, j \in 0..x * x * x * x : Side = "${side}") => y >= 0`;
-  expect(await waiversOf(invariant('left'), 'INVARIANT P')).toEqual([]);
-  expect(await waiversOf(invariant('lfet'), 'INVARIANT P')).toEqual(['constant-condition']);
+  expect(await remarksOf(invariant('left'), 'INVARIANT P')).toEqual([]);
+  expect(await remarksOf(invariant('lfet'), 'INVARIANT P')).toEqual(['constant-condition']);
 });
 
 it('seeks no witness in a deep loop that the check leaves at once', async () => {
   const invariant = raw`(\E i, j, k \in 0..x * 100 : i = j \/ y = 41) => y >= 0`;
-  expect(await waiversOf(invariant, 'INVARIANT P')).toEqual([]);
+  expect(await remarksOf(invariant, 'INVARIANT P')).toEqual([]);
 });
 
 it.each([
@@ -245,7 +245,7 @@ Safe == ${invariant}
 
 it('reports after a simulation only what needs no search', async () => {
   const definitions = raw`x = 0 Q == C(0)!Spec R == C(x \div N)!Spec /\ [](x = N => x > 0)`;
-  expect(await waiversOf(definitions, 'PROPERTY P Q R', { simulate: { walks: 1, depth: 3 } })).toEqual([
+  expect(await remarksOf(definitions, 'PROPERTY P Q R', { simulate: { walks: 1, depth: 3 } })).toEqual([
     'initial-states-only',
     'no-abstract-step',
   ]);
@@ -277,7 +277,7 @@ it.each<[string, string, CheckModelOptions]>([
     { simulate: { durationMs: 1e9, walks: 9 }, workers: 1 },
   ],
 ])('takes a random choice for sampling on purpose: %s %s %j', async (cfg, definition, options) => {
-  expect(await waiversOf(definition, cfg, options)).toEqual([]);
+  expect(await remarksOf(definition, cfg, options)).toEqual([]);
 });
 
 it('leaves the unneeded allowances of the options to a caller that shares them', async () => {

@@ -20,7 +20,7 @@ const forms: readonly string[] = [
 ];
 
 /** The waivers of each form. */
-async function waiversOf(premise: string, claim: string): Promise<readonly string[]> {
+async function remarksOf(premise: string, claim: string): Promise<readonly string[]> {
   const names = forms.map((_, index) => `Form${index}`);
   const bodies = forms.map((form) =>
     form.replace(/(?<![\w\\])[AB]\b/g, (part) => `(${part === 'A' ? premise : claim})`),
@@ -67,7 +67,7 @@ it.each([
   ['state = "busy"', raw`\A key \in revoked : key # current`],
   ['state = "idle"', raw`\A key \in 1..current : key \in revoked`],
 ])('lists no form of %s => %s', async (premise, claim) => {
-  expect(await waiversOf(premise, claim)).toEqual(inEveryForm(''));
+  expect(await remarksOf(premise, claim)).toEqual(inEveryForm(''));
 });
 
 it.each([
@@ -77,13 +77,13 @@ it.each([
   ['constant-condition', raw`current > 0 /\ state # "idel"`, raw`current > 0 /\ state # "idle"`],
   ['cannot-fail', raw`\A key \in revoked : key = key`, raw`\A key \in revoked : key > 0`],
 ])('lists %s for every form that claims %s, but not %s', async (waiver, vacuous, twin) => {
-  expect(await waiversOf('current # 0', vacuous)).toEqual(inEveryForm(waiver));
-  expect(await waiversOf('current # 0', twin)).toEqual(inEveryForm(''));
+  expect(await remarksOf('current # 0', vacuous)).toEqual(inEveryForm(waiver));
+  expect(await remarksOf('current # 0', twin)).toEqual(inEveryForm(''));
 });
 
 it('lists a claim of TRUE, unless it is an argument and so may be a switch', async () => {
   const expected = forms.map((form) => (form.startsWith('Unless') ? '' : 'cannot-fail'));
-  expect(await waiversOf('current # 0', 'TRUE')).toEqual(expected);
+  expect(await remarksOf('current # 0', 'TRUE')).toEqual(expected);
 });
 
 it.each([
@@ -92,16 +92,16 @@ it.each([
   [raw`current = 1 /\ state = "idle"`, raw`current = 1 /\ state = "busy"`],
 ])('lists the premise %s in every form that starts with it, but not %s', async (premise, twin) => {
   const others = forms.slice(1).map((form) => (startsWithClaim(form) ? '' : 'constant-condition'));
-  expect(await waiversOf(premise, 'current > 0')).toEqual(['unreached-premise', ...others]);
-  expect(await waiversOf(twin, 'current > 0')).toEqual(inEveryForm(''));
+  expect(await remarksOf(premise, 'current > 0')).toEqual(['unreached-premise', ...others]);
+  expect(await remarksOf(twin, 'current > 0')).toEqual(inEveryForm(''));
 });
 
 it.each(['current # 4', '~(current = 4)'])('reads a leading %s as the premise current = 4', async (claim) => {
   const expected = forms.map((form) => (startsWithClaim(form) ? 'constant-condition' : ''));
-  expect(await waiversOf('state = "busy"', claim)).toEqual(expected);
+  expect(await remarksOf('state = "busy"', claim)).toEqual(expected);
 });
 
 it('lists a misspelt premise in every form', async () => {
   const others = inEveryForm('cannot-fail').slice(1);
-  expect(await waiversOf('state = "bsuy"', 'current > 0')).toEqual(['unreached-premise', ...others]);
+  expect(await remarksOf('state = "bsuy"', 'current > 0')).toEqual(['unreached-premise', ...others]);
 });

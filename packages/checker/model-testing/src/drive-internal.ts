@@ -16,5 +16,5 @@ export type { BehaviourChoice } from './drive/checklist.js';
 export { type DriveResult, Driver, driveAll } from './drive/driver.js';
 export { formatDriveFailure } from './drive/failure.js';
 export { openInTime } from './drive/time-limit.js';
-export { coveragePolicy, drivePolicy, waiveExcludedSteps } from './graph-policy.js';
+export { coveragePolicy, drivePolicy, listExcludedSteps } from './graph-policy.js';
 export { printOnce, printUnchecked } from './print-once.js';

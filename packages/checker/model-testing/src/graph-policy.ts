@@ -40,7 +40,7 @@ export function constraintsOf({ checks, exportedUnder }: ExtendedSpace): string 
 }
 
 /** Records that a state graph lacks the steps that its constraints exclude. */
-export function waiveExcludedSteps(checklist: Checklist, space: StateSpace): void {
+export function listExcludedSteps(checklist: Checklist, space: StateSpace): void {
   const constraints = constraintsOf(space);
   if (constraints === '') return;
   const check = { kind: 'transitions', name: `the steps beyond ${constraints}` } as const;

@@ -30,9 +30,9 @@ export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist 
 export { infinityIn, stateLimitError } from './model/enumeration.js';
 export {
   type LoggedActions,
-  waiveDroppedGuards,
-  waiveUnnamedSteps,
-  waiveUnsentNames,
+  listDroppedGuards,
+  listUnnamedSteps,
+  listUnsentNames,
   wasLogged,
 } from './model/event-checks.js';
 export { eventsFlagText, eventsOptionText, inBothForms } from './model/event-facts.js';

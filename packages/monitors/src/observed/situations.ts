@@ -29,7 +29,7 @@ export const commonSituations = [
   'a read on a server that is behind',
 ] as const;
 
-/** The last two are not listed, and only explain a waiver. */
+/** The last two are not listed, and only explain a remark. */
 export type Situation =
   | (typeof raftSituations | typeof logSituations | typeof commonSituations)[number]
   | 'a read'

@@ -2,11 +2,11 @@ import type { Checklist, Unchecked } from '@synod/checklist/internal';
 import {
   type ExtendedSpace,
   isolatesRuns,
+  listDroppedGuards,
   type Model,
   modelChecklist,
   type NativeEvent,
   onDemandOf,
-  waiveDroppedGuards,
   wasLogged,
 } from '@synod/state-space/internal';
 import {
@@ -91,7 +91,7 @@ export class ModelValidator implements Validator {
     if (!this.#logsIdle && this.coverage().missedActions.includes('Idle')) checklist.remark(idle, 'option');
     if (this.#logsIdle && this.idle === undefined && definesIdle(this.#space))
       checklist.remark(idle, 'unused-action');
-    waiveDroppedGuards(checklist, this.#space, 'any', this.#actions);
+    listDroppedGuards(checklist, this.#space, 'any', this.#actions);
   }
 
   nativeEvents(events: readonly LoggedEvent[]): readonly NativeEvent[] {

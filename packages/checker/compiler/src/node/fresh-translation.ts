@@ -117,7 +117,7 @@ function extendedBy(root: string, modules: Modules): readonly Module[] {
 }
 
 /**
- * Withdraws the waiver of a translation whose fairness is not the algorithm's, if the cfg file has a property. Otherwise
+ * Withdraws the remark of a translation whose fairness is not the algorithm's, if the cfg file has a property. Otherwise
  * `Termination` would still pass after `fair` is deleted.
  */
 export function withExactFairness(modules: Modules, { properties }: Config): Modules {

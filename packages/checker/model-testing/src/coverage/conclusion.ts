@@ -6,7 +6,7 @@ import {
   type Unchecked,
 } from '@synod/checklist/internal';
 import { modelChecklist, type StateSpace } from '@synod/state-space/internal';
-import { coveragePolicy, waiveExcludedSteps } from '../graph-policy.js';
+import { coveragePolicy, listExcludedSteps } from '../graph-policy.js';
 import type { CoverageReport, CoveredTrace } from './report.js';
 import { missedThresholds, type Thresholds, undefinedMeasureReason } from './thresholds.js';
 
@@ -20,7 +20,7 @@ const noTraces: Unchecked = {
 /** Lists what measuring coverage leaves unchecked in a model. */
 export function coverageChecklist(space: StateSpace): Checklist {
   const checklist = modelChecklist({ space }, coveragePolicy);
-  waiveExcludedSteps(checklist, space);
+  listExcludedSteps(checklist, space);
   return checklist;
 }
 

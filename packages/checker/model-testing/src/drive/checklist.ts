@@ -3,13 +3,13 @@ import type { Check, Checklist, Remark } from '@synod/checklist/internal';
 import {
   type ExtendedSpace,
   isCompiledModel,
+  listDroppedGuards,
+  listUnsentNames,
   type SpaceStep,
   type StateSpace,
-  waiveDroppedGuards,
-  waiveUnsentNames,
 } from '@synod/state-space/internal';
 import { anyStep } from '@synod/trace-validation/internal';
-import { waiveExcludedSteps } from '../graph-policy.js';
+import { listExcludedSteps } from '../graph-policy.js';
 import { type DriveContext, transitionKey } from './run.js';
 
 type Reason = readonly [waiver: Remark, reason?: string | undefined];
@@ -38,7 +38,7 @@ export interface Evidence {
 }
 
 /** Lists the transitions, disabled steps and variables that the runs did not test. */
-export function waiveUntested(
+export function listUntested(
   checklist: Checklist,
   context: DriveContext,
   { taken, probed, abandoned, refusals, canProbe }: Evidence,
@@ -46,7 +46,7 @@ export function waiveUntested(
 ): void {
   const { model, constraints } = context;
   const { space } = model;
-  waiveExcludedSteps(checklist, space);
+  listExcludedSteps(checklist, space);
   const { unbounded }: ExtendedSpace = space;
   const cause: Reason = limit ?? [
     'nondeterminism',
@@ -58,22 +58,22 @@ export function waiveUntested(
     unbounded !== undefined ||
     !everyTransition(space, (from, step) => taken.has(transitionKey(from, step)))
   )
-    waive(checklist, 'transitions', 'the transitions that were not covered', cause);
-  if (!refusals) waive(checklist, 'transitions', 'the disabled steps', ['option']);
+    note(checklist, 'transitions', 'the transitions that were not covered', cause);
+  if (!refusals) note(checklist, 'transitions', 'the disabled steps', ['option']);
   else if (!canProbe) {
     const reason = `the graph cannot tell them from the steps that ${constraints} excludes; pass the module and its cfg file`;
-    waive(checklist, 'transitions', 'the disabled steps', ['excluded', reason]);
+    note(checklist, 'transitions', 'the disabled steps', ['excluded', reason]);
   } else if (unbounded !== undefined) {
     const reason = `the model's states cannot be enumerated (${unbounded.reason})`;
-    waive(checklist, 'transitions', 'the disabled steps outside a sample', ['unbounded', reason]);
+    note(checklist, 'transitions', 'the disabled steps outside a sample', ['unbounded', reason]);
   } else if (!isPartial) {
     const isProbed = (state: number): boolean => probed.has(state);
     if (!space.initial.every(isProbed) || !everyTransition(space, (_, { to }) => isProbed(to)))
-      waive(checklist, 'transitions', 'the disabled steps of some states', cause);
+      note(checklist, 'transitions', 'the disabled steps of some states', cause);
   }
-  if (refusals && canProbe) waiveUnrequested(checklist, context);
-  waiveNeverEnabled(checklist, context);
-  waiveDroppedGuards(checklist, space, 'innermost');
+  if (refusals && canProbe) listUnrequested(checklist, context);
+  listNeverEnabled(checklist, context);
+  listDroppedGuards(checklist, space, 'innermost');
 }
 
 /** Names the actions with an outcome that was requested but never seen, and not those that merely lie behind one. */
@@ -88,20 +88,20 @@ function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<st
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
-function waiveUnrequested(checklist: Checklist, { model, labels, unenumerated }: DriveContext): void {
+function listUnrequested(checklist: Checklist, { model, labels, unenumerated }: DriveContext): void {
   const space: ExtendedSpace = model.space;
-  if (space.unbounded === undefined) waiveUnsentNames(checklist, space, 'innermost', labels);
+  if (space.unbounded === undefined) listUnsentNames(checklist, space, 'innermost', labels);
   if (unenumerated === undefined)
-    waive(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
+    note(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
   for (const { action, reason } of unenumerated ?? [])
-    waive(checklist, 'transitions', `the steps of ${action} that no state enables`, [
+    note(checklist, 'transitions', `the steps of ${action} that no state enables`, [
       'no-transition',
       `cannot enumerate its parameters: ${reason}`,
     ]);
 }
 
-/** Lists the actions that no state enables, unless `waiveUnrequested` already names them. */
-function waiveNeverEnabled(
+/** Lists the actions that no state enables, unless `listUnrequested` already names them. */
+function listNeverEnabled(
   checklist: Checklist,
   { model, labels, neverEnabled, unenumerated = [] }: DriveContext,
 ): void {
@@ -115,17 +115,17 @@ function waiveNeverEnabled(
   const enabled = labels.filter((label) => !neverEnabled.has(label));
   for (const { action } of [...enabled, ...unenumerated]) actions.delete(action);
   for (const action of actions)
-    waive(checklist, 'transitions', `the effect of ${action}`, ['uncompared-action', 'no state enables it']);
+    note(checklist, 'transitions', `the effect of ${action}`, ['uncompared-action', 'no state enables it']);
 }
 
 /** Records that a search of the program's states has skipped some. */
-export function waiveVariants(checklist: Checklist): void {
+export function listVariants(checklist: Checklist): void {
   const reason =
     'some snapshots also occur with another order of a Set, a Map or keys. Sort them if no step can depend on that';
-  waive(checklist, 'transitions', 'the other variants of the states', ['state-variants', reason]);
+  note(checklist, 'transitions', 'the other variants of the states', ['state-variants', reason]);
 }
 
-function waive(checklist: Checklist, kind: Check['kind'], name: string, reason: Reason): void {
+function note(checklist: Checklist, kind: Check['kind'], name: string, reason: Reason): void {
   checklist.remark({ kind, name }, ...reason);
 }
 

@@ -19,7 +19,7 @@ import { stepLookup } from '../behaviour/by-labels.js';
 import { constraintsOf, drivePolicy } from '../graph-policy.js';
 import { Safety } from '../safety.js';
 import type { Awaitable, UntypedAdapter } from './adapter.js';
-import { type BehaviourChoice, waiveUntested, waiveVariants } from './checklist.js';
+import { type BehaviourChoice, listUntested, listVariants } from './checklist.js';
 import { connect } from './connection.js';
 import { adapterTrials } from './event-trial.js';
 import { failureReport } from './failure.js';
@@ -126,7 +126,7 @@ export class Driver {
     const { failure, undecided, skippedVariants } = await this.#withAdvice(search.run());
     if (failure !== undefined) await this.#fail(failure.run, failure.run.requests.length, () => failure);
     if (undecided !== undefined) this.#checklist.leaveUndecided(steps, undecided);
-    if (skippedVariants === true) waiveVariants(this.#checklist);
+    if (skippedVariants === true) listVariants(this.#checklist);
     return this.conclude(
       undecided === undefined ? {} : { limit: ['option', 'the search stopped at its limit'] },
     );
@@ -191,7 +191,7 @@ export class Driver {
         refusals: this.#refusals,
         canProbe: this.#canProbe,
       };
-      waiveUntested(checklist, context, evidence, choice);
+      listUntested(checklist, context, evidence, choice);
     }
     context.safety.decide(checklist);
     const conclusion = concludeRun(checklist, 'drive', this.#options);

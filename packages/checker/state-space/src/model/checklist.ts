@@ -2,7 +2,7 @@ import { type Check, Checklist } from '@synod/checklist/internal';
 import { checklistFor, findIgnoredInput, type Policy } from '@synod/compiler/internal';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { engineAssumptions } from './assumptions.js';
-import { waiveUnnamedSteps } from './event-checks.js';
+import { listUnnamedSteps } from './event-checks.js';
 import type { OpenedEngine, OpenedModule } from './module.js';
 
 /** A state space, or only its checks. */
@@ -45,7 +45,7 @@ export function modelChecklist(
     checklist.add(check);
     checklist.leaveUndecided(check, ignoredConjunctReason);
   }
-  waiveUnnamedSteps(checklist, { checks });
+  listUnnamedSteps(checklist, { checks });
   if (checks?.config === undefined) {
     const check = { kind: 'cfg', name: 'the assumptions, invariants and properties' } as const;
     checklist.add(check);

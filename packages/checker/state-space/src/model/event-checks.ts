@@ -6,7 +6,7 @@ import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
 
 type WithEvents = ExtendedSpace | { readonly checks?: Pick<SpaceChecks, 'events'> | undefined };
 
-export function waiveUnnamedSteps(checklist: Checklist, { checks }: WithEvents): void {
+export function listUnnamedSteps(checklist: Checklist, { checks }: WithEvents): void {
   for (const action of checks?.events?.unnamedSteps() ?? [])
     checklist.remark({ kind: 'transitions', name: `the steps of ${action}` }, 'unnamed-steps');
 }
@@ -24,7 +24,7 @@ export function wasLogged(logged: LoggedActions, action: string): boolean {
  *
  * @param logged the names that a program has logged. Without them, it receives every event
  */
-export function waiveDroppedGuards(
+export function listDroppedGuards(
   checklist: Checklist,
   { checks }: WithEvents,
   naming: DefaultNaming,
@@ -48,7 +48,7 @@ export function waiveDroppedGuards(
 }
 
 /** Lists the names that no request has, although a set of the model has them beside those sent. */
-export function waiveUnsentNames(
+export function listUnsentNames(
   checklist: Checklist,
   { checks }: WithEvents,
   naming: Exclude<DefaultNaming, 'any'>,

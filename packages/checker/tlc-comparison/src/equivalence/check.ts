@@ -12,11 +12,11 @@ import type { Label } from '@synod/spec';
 import {
   constraintNames,
   interruptible,
+  listDroppedGuards,
+  listUnnamedSteps,
+  listUnsentNames,
   type NativeEvent,
   noColours,
-  waiveDroppedGuards,
-  waiveUnnamedSteps,
-  waiveUnsentNames,
   withEvents,
 } from '@synod/state-space/internal';
 import {
@@ -90,7 +90,7 @@ async function compare(
   const { spec, compiled } = reference;
   const checklist = exploredChecklist(spec, compiled, undefined, { waivesLiveness: true });
   decideExport(checklist, reference);
-  waiveOutsideModel(checklist, reference);
+  listOutsideModel(checklist, reference);
 
   const runner = new ProgramRunner(program);
   const search = new ProgramSearch(reference, runner, { maxStates, variants: options.variants });
@@ -117,8 +117,8 @@ async function compare(
     checklist.leaveUndecided(graphComparison, expired?.() === true ? timedOut : growthText(explored));
   else if (isRefinement) untaken = decideRefinement(checklist, explored);
   else decideEquivalence(checklist, explored, doubtful);
-  if (difference === undefined) interruptible(expired, () => waiveOutsideRanges(checklist, explored));
-  if (search.found.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
+  if (difference === undefined) interruptible(expired, () => listOutsideRanges(checklist, explored));
+  if (search.found.skippedVariants) note(checklist, 'the other variants of the states', 'state-variants');
 
   const conclusion = concludeRun(checklist, 'equivalence', options);
   const passed = (...kinds: readonly Check['kind'][]): readonly string[] =>
@@ -165,7 +165,7 @@ function decideEquivalence(
   } else if (graph.hidden.length > 0 && countTaken(countUntaken(explored)) === 0)
     checklist.leaveUndecided(graphComparison, `${noStep} that changes a compared variable`);
   else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
-  for (const [name, reason] of doubtful) waive(checklist, name, 'hidden-by-option', reason);
+  for (const [name, reason] of doubtful) note(checklist, name, 'hidden-by-option', reason);
 }
 
 function decideRefinement(checklist: Checklist, explored: Explored): readonly UntakenSteps[] {
@@ -177,12 +177,12 @@ function decideRefinement(checklist: Checklist, explored: Explored): readonly Un
   const untaken = actions.filter(({ count }) => count > 0);
   for (const { action, count, total, example } of untaken) {
     const reason = `${thousands(count)} of ${thousands(total)}, such as the last of ${example.join(', ')}`;
-    waive(checklist, `the steps of ${action} that the program never takes`, 'option', reason);
+    note(checklist, `the steps of ${action} that the program never takes`, 'option', reason);
   }
   const { length } = reference.graph.initial;
   const lacking = length - new Set(projection.graph.initial.map((state) => projection.views[state])).size;
   if (lacking > 0)
-    waive(checklist, 'the initial states that the program lacks', 'option', `${lacking} of ${length}`);
+    note(checklist, 'the initial states that the program lacks', 'option', `${lacking} of ${length}`);
   if (reference.spec.config.checkDeadlock)
     checklist.remark(
       { kind: 'deadlock', name: 'deadlock' },
@@ -199,7 +199,7 @@ function decideExport(checklist: Checklist, { tlc, compiled: { graph } }: Refere
   if (tlc.divergences.length > 0) checklist.fail(check);
   else checklist.pass(check, { unit: 'states', count: graph.size });
   for (const action of tlc.unparameterizedActions)
-    waive(
+    note(
       checklist,
       `the parameters of ${action} in the export`,
       'not-recorded',
@@ -207,35 +207,30 @@ function decideExport(checklist: Checklist, { tlc, compiled: { graph } }: Refere
     );
 }
 
-function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
+function listOutsideModel(checklist: Checklist, reference: Reference): void {
   const { spec, engine, graph, events, unenumerated } = reference;
-  waiveUnnamedSteps(checklist, { checks: spec });
-  waiveDroppedGuards(checklist, { checks: spec }, 'no-helpers');
-  waiveUnsentNames(checklist, { checks: spec }, 'no-helpers', reference.labels);
-  for (const name of graph.hidden) waive(checklist, `the variable ${name}`, 'hidden-by-option');
+  listUnnamedSteps(checklist, { checks: spec });
+  listDroppedGuards(checklist, { checks: spec }, 'no-helpers');
+  listUnsentNames(checklist, { checks: spec }, 'no-helpers', reference.labels);
+  for (const name of graph.hidden) note(checklist, `the variable ${name}`, 'hidden-by-option');
   for (const { name, reason } of uncomparedActions(reference))
-    waive(checklist, name, 'uncompared-action', reason);
+    note(checklist, name, 'uncompared-action', reason);
   for (const { name } of engine.actions)
-    if (!events.some(({ type }) => type === name)) waive(checklist, `the steps of ${name}`, 'no-transition');
+    if (!events.some(({ type }) => type === name)) note(checklist, `the steps of ${name}`, 'no-transition');
   for (const { action, reason } of unenumerated)
-    waive(checklist, `the other parameters of ${action}`, 'no-transition', reason);
+    note(checklist, `the other parameters of ${action}`, 'no-transition', reason);
   const constraints = constraintNames(spec.config);
-  if (constraints.length > 0) waive(checklist, `the steps beyond ${constraints.join(', ')}`, 'excluded');
+  if (constraints.length > 0) note(checklist, `the steps beyond ${constraints.join(', ')}`, 'excluded');
 }
 
-function waive(checklist: Checklist, name: string, waiver: Remark, reason?: string): void {
+function note(checklist: Checklist, name: string, waiver: Remark, reason?: string): void {
   checklist.remark({ kind: 'transitions', name }, waiver, reason);
 }
 
-function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {
+function listOutsideRanges(checklist: Checklist, explored: Explored): void {
   for (const event of acceptedOutsideRanges(explored)) {
     const reason = `the program accepts ${inOneLine(event)}. To forbid that, widen the range and add a guard to the action`;
-    waive(
-      checklist,
-      `the parameters of ${event.type} that Next does not range over`,
-      'outside-range',
-      reason,
-    );
+    note(checklist, `the parameters of ${event.type} that Next does not range over`, 'outside-range', reason);
   }
 }
 

@@ -7,8 +7,8 @@ import {
   conjunctChecks,
   ignoredConjunctReason,
   type LoggedActions,
+  listDroppedGuards,
   modelChecklist,
-  waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { InvariantOptions, SafetyResult } from '../safety/invariants.js';
@@ -99,7 +99,7 @@ export function concludeTrace(
     checklist.add(check);
     checklist.remark(check, 'coarse-times');
   }
-  if (isMatched && actions !== undefined) waiveDroppedGuards(checklist, space ?? {}, 'any', actions);
+  if (isMatched && actions !== undefined) listDroppedGuards(checklist, space ?? {}, 'any', actions);
   if (isMatched) checklist.addUnchecked(droppedChecks({ dropped }));
   if (isMatched) recordDoubts(checklist, doubts);
   const unused = recordUnused(checklist, match);

@@ -57,7 +57,7 @@ export function reorderedFor(checks: readonly string[]): Doubt {
 
 type Failure = Pick<TraceReport, 'divergence' | 'invariants' | 'reason'>;
 
-/** The waiver of a run that conforms, although one of its passes fails. */
+/** The remark of a run that conforms, although one of its passes fails. */
 export function orderDependence({ divergence, invariants = [], reason }: Failure): Doubt {
   const {
     names = [],

@@ -1,8 +1,8 @@
 import { type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import type { GeneratedSuite, Model, SpaceBehaviour, UncoveredGoal } from '@synod/conformance';
 import type { CoverageCriterion } from '@synod/conformance/internal';
-import { drivePolicy, modelChecklist, type Safety, waiveExcludedSteps } from '@synod/conformance/internal';
-import { waiveDroppedGuards } from '@synod/state-space/internal';
+import { drivePolicy, listExcludedSteps, modelChecklist, type Safety } from '@synod/conformance/internal';
+import { listDroppedGuards } from '@synod/state-space/internal';
 import { counted, thousands } from '@synod/tla/internal';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { successJson } from '../../terminal/json-result.js';
@@ -141,8 +141,8 @@ export interface GenerationStatistics {
 function uncheckedOf(model: Model, safety: Safety): readonly Unchecked[] {
   const checklist = modelChecklist(model, drivePolicy);
   safety.decide(checklist);
-  waiveExcludedSteps(checklist, model.space);
-  waiveDroppedGuards(checklist, model.space, 'innermost');
+  listExcludedSteps(checklist, model.space);
+  listDroppedGuards(checklist, model.space, 'innermost');
   return checklist
     .conclude()
     .unchecked.filter(({ kind, status }) => status === 'undecided' || !unrelated.has(kind));

@@ -2,7 +2,7 @@ import { Checklist, type Unchecked, uncheckedLines } from '@synod/checklist/inte
 import { allowancesIn } from '@synod/compiler/internal';
 import { generateTypes } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
-import { type ExtendedSpace, waiveDroppedGuards, waiveUnnamedSteps } from '@synod/state-space/internal';
+import { type ExtendedSpace, listDroppedGuards, listUnnamedSteps } from '@synod/state-space/internal';
 import { warn } from '../../terminal/display.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import {
@@ -37,8 +37,8 @@ export async function typesCommand(
 /** What a program that follows the generated types would leave unchecked. */
 function eventDoubts({ space }: { readonly space: ExtendedSpace }): readonly Unchecked[] {
   const checklist = new Checklist([], allowancesIn(space.checks?.config));
-  waiveUnnamedSteps(checklist, space);
-  waiveDroppedGuards(checklist, space, 'innermost');
+  listUnnamedSteps(checklist, space);
+  listDroppedGuards(checklist, space, 'innermost');
   return checklist.conclude().unchecked;
 }
 
