@@ -9,7 +9,7 @@ import { type ClassifiedInput, classify, inputFinder } from '../find/inputs.js';
 import { groupRotatedLogs } from '../find/rotated-logs.js';
 import { loadMapping, openTraceStream, sourceOf } from './executions.js';
 
-export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
+const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
 const kitSpecs: ReadonlySet<string> = new Set([...observedSpecs, 'ObservedPaxos']);
 

@@ -30,7 +30,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/model-testing': 'checklist tla spec compiler state-space trace-validation',
   'packages/checker/conformance':
     'checklist tla spec compiler state-space tlc-comparison trace-validation model-testing',
-  'packages/checker/linearizable': 'options text',
+  'packages/checker/linearizable': 'checklist options text',
   'packages/checker/tlc': 'signals tla',
   'packages/consensus': 'tla spec',
   'packages/voting': 'tla spec consensus',
@@ -200,7 +200,7 @@ describe.each<[string, Record<string, string>]>([
       terminal: '',
       loader: '',
       usage: 'terminal command-table.ts program.ts',
-      checker: 'terminal loader command-table.ts supervise.ts',
+      checker: 'terminal loader command-table.ts supervise.ts run-in-thread.ts',
       paxos: 'terminal checker',
       cluster: 'terminal checker',
     },
@@ -239,15 +239,18 @@ describe('verdicts', () => {
   const sources = repositoryFiles(/^(?:packages|tools)\/(?!dev\/).*\/src\/.*(?<!\.test)\.tsx?$/);
   const filesWith = (pattern: RegExp) => sources.filter((file) => pattern.test(read(file)));
 
-  it.each('explore validate coverage drive prove history check learn live certificate simulate'.split(' '))(
-    'the exit code of %s follows from a conclusion',
-    (name) => {
-      const [command = ''] = repositoryFiles(
-        new RegExp(`^tools/(?:trace|selfcheck/commands)/src/(?:(?:\\w+/)?${name}/|${name}-)command\\.ts$`),
-      );
-      expect(read(command)).toMatch(/defineCheckingCommand\(|(?:exitCodeOf|finishCheck)\(\s*await/);
-    },
-  );
+  it.each([
+    ...'coverage drive prove history learn live certificate simulate'
+      .split(' ')
+      .map((name) => `${name}/command`),
+    'paxos/check/command',
+    'check/task',
+  ])('the exit code of %s follows from a conclusion', (name) => {
+    const [command = ''] = repositoryFiles(
+      new RegExp(`^tools/(?:trace|selfcheck/commands)/src/(?:\\w+/)?${name}\\.ts$`),
+    );
+    expect(read(command)).toMatch(/defineCheckingCommand\(|(?:exitCodeOf|finishCheck)\(\s*await/);
+  });
 
   it('only the checklist creates a conclusion', () => {
     expect(filesWith(/as (?:unknown as )?Conclusion\b/)).toEqual([

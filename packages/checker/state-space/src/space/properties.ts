@@ -64,7 +64,7 @@ function temporalParts(
   }
   try {
     const behaviour = temporal.some((part) => readsTlcGet(part, 'queue')) ? undefined : engine.behaviour?.();
-    const formula = behaviour?.liveness.find((property) => property.name === name)?.formula;
+    const formula = behaviour?.liveness.find((other) => other.name === name)?.formula;
     const monitor = behaviour && formula && monitorOf(formula, behaviour.atoms, words);
     if (monitor?.isComplete === true) return { monitor };
     const reason = `a finite trace cannot decide ${monitor ? 'all of ' : ''}it (${place}); "synod check" of the model does`;

@@ -59,11 +59,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   }
   const checklist = new Checklist();
   const results: object[] = [];
-  const conclusions = suite.conclude(options);
-  const amended = checked.map((entry) => ({
-    ...entry,
-    conclusion: conclusions.get(entry.file) as Conclusion,
-  }));
+  const amended = checked.map((entry) => ({ ...entry, conclusion: suite.conclude(entry.file, options) }));
   for (const { file, conclusion, fields } of amended) {
     checklist.include(conclusion, file);
     results.push({ file, verdict: verdictName(conclusion), ...fields });

@@ -19,6 +19,7 @@ export class Suite {
     { readonly checklist: Checklist; readonly emptiness?: Unchecked | undefined }
   >();
   #hasEvidence = false;
+  #separate: readonly [ReturnType<typeof findSeparateFiles>] | undefined;
 
   /** An error means that the file could not be read. */
   add(file: string, result: HistoryResult | Error): void {
@@ -46,16 +47,15 @@ export class Suite {
     this.#spans.push({ file, processes, ...history.timeRange, subjects: accesses.objects });
   }
 
-  /** The conclusion on each file. */
-  conclude(options: RemarkOptions): ReadonlyMap<string, Conclusion> {
-    const separate = findSeparateFiles(this.#spans, 'merge their lines into one file, sorted by "time"');
-    const conclusions = Array.from(this.#histories, ([file, { checklist, emptiness }]) => {
-      // Among many random histories, one may examine nothing by chance.
-      if (emptiness && this.#hasEvidence) checklist.remark(emptiness, 'not-recorded', emptiness.reason);
-      else if (emptiness) checklist.addUnchecked([emptiness]);
-      if (separate?.file === file) checklist.addUnchecked([separate.check]);
-      return [file, checklist.conclude(options)] as const;
-    });
-    return new Map(conclusions);
+  /** The conclusion on a file, once all have been added. */
+  conclude(file: string, options: RemarkOptions): Conclusion {
+    this.#separate ??= [findSeparateFiles(this.#spans, 'merge their lines into one file, sorted by "time"')];
+    const [separate] = this.#separate;
+    const { checklist, emptiness } = this.#histories.get(file) ?? { checklist: new Checklist() };
+    // Among many random histories, one may examine nothing by chance.
+    if (emptiness && this.#hasEvidence) checklist.remark(emptiness, 'not-recorded', emptiness.reason);
+    else if (emptiness) checklist.addUnchecked([emptiness]);
+    if (separate?.file === file) checklist.addUnchecked([separate.check]);
+    return checklist.conclude(options);
   }
 }

@@ -166,14 +166,14 @@ export async function findFiles(request: CheckRequest): Promise<Files> {
     excludesOwnTraces,
     logs: others('logs'),
     missing: paths.filter((path) => !existsSync(path)),
-    strays: paths
-      .filter((path) => !isModule(path) && !isCfg(path) && !isDirectory(path))
-      .filter((path) => modelsOnly === true || !existsSync(path)),
+    strays: paths.filter((path) => !mayHoldModels(path) && (modelsOnly === true || !existsSync(path))),
     empty: paths.filter((path, i) => isDirectory(path) && !isExcluded(path) && isEmpty(listings[i])),
     ownCfg: isModule(operands[0] ?? '') ? ownCfgOf(operands[0] ?? '', cfg, cfgs) : undefined,
     ...readModules(roots, libraries),
   };
 }
+
+const mayHoldModels = (path: string): boolean => isModule(path) || isCfg(path) || isDirectory(path);
 
 const isEmpty = (files: readonly Found[] = []): boolean =>
   files.every(({ file }) => isCompanionFile(file) && !isModule(file) && !isCfg(file));

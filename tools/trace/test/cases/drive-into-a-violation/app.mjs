@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 
 let s;
-function step(action, p) {
+function step(action) {
   if (action === 'Board' ? !(s <= 2) : s === 0) return false;
   s += action === 'Board' ? 1 : -1;
   return true;
