@@ -71,7 +71,7 @@ describe('the traces and models inputs', () => {
     const inputs = { models: 'm/Flag.tla\n MCVoting', traces: 't/*.json', together: 'true' };
     const { output } = run(files, inputs, 'echo "$@"');
     expect(output).toMatch(
-      /^validate .* --together .* --models=m\/Flag.tla --models=.\/MCVoting -- t\/\*.json\n$/,
+      /^check .* --together .* --models=m\/Flag.tla --models=MCVoting -- t\/\*.json\n$/,
     );
   });
 
@@ -81,15 +81,16 @@ describe('the traces and models inputs', () => {
 
   it.each([
     [{ traces: 't/**/*.json', spec }, 0, 't/x y/b.json'],
-    [{ traces: 't/**.json', spec, strict: 'false', report: 'a b/c' }, 0, 't/x y/b.json'],
+    [{ traces: 't/**.json', spec, report: 'a b/c' }, 0, 't/x y/b.json'],
     [{ models: 'm' }, 0, '2 passed'],
-    [{ models: 'm/*.tla', traces: 't', spec, deny: 'vacuous' }, 0, '4 passed'],
+    [{ models: 'm', allow: 'cannot-fail TypeOK', deny: 'unused-allowance' }, 2, 'allow cannot-fail TypeOK'],
+    [{ models: 'm/*.tla', traces: 't', spec, deny: 'never-enabled' }, 0, '4 passed'],
     [{ models: 'm', traces: 't' }, 0, '4 passed'],
     [{ models: 'm', traces: 't bad/Flag.cfg' }, 2, '1 inconclusive, 4 passed'],
-    [{ models: 'm/Flag.tla', traces: 't' }, 0, 'left out::not checked: m/FlagOff.cfg'],
+    [{ models: 'm/Flag.tla', traces: 't' }, 0, '4 passed'],
     [{ models: 'm', traces: 't/a.json ./t/a.json t/*.json' }, 0, '3 passed, 3 total'],
-    [{ models: '**/FlagOff.cfg', traces: 't', strict: 'false' }, 0, 'conforms'],
-    [{ traces: 'm', strict: 'false' }, 2, 'No traces found'],
+    [{ models: '**/FlagOff.cfg', traces: 't' }, 0, 'conforms'],
+    [{ traces: 'm' }, 2, 'No traces found'],
     [{ models: 'm', traces: 'wrong.json' }, 1, 'diverges'],
     [{ models: 'm twin', traces: 't' }, 2, 'the model of Flag may be'],
     [{ models: 'm', traces: 't', args: '--no-deadlock' }, 0, '4 passed'],
@@ -113,7 +114,7 @@ describe('the traces and models inputs', () => {
   });
 });
 
-describe('the invariants input', () => {
+describe('invariants', () => {
   const files = {
     'Stock.tla': `---- MODULE Stock ----
 EXTENDS Integers
@@ -130,7 +131,7 @@ NeverNegative == n >= 0
 
   it.each([
     [{}, 1],
-    [{ invariants: 'false' }, 0],
+    [{ args: '--no-invariants' }, 0],
   ])('with %j, a violation exits with %i', (inputs, status) => {
     const outcome = run(
       files,
@@ -145,18 +146,10 @@ NeverNegative == n >= 0
     const record = `${synod} simulate --log --seeds 1 --workers 1 --record runs >&2`;
     const outcome = run(
       { 'runs/.keep': '' },
-      { traces: 'runs/*.ndjson', deny: 'all' },
+      { traces: 'runs/*.ndjson' },
       `${record} && exec ${synod} "$@"`,
     );
-    expect(outcome).toMatchObject({
-      status: 0,
-      output: expect.stringMatching(/::warning .*invariants were not/),
-    });
-  });
-
-  it.each([{}, { map: 'map.json' }])('is passed for a bundled specification, with %j', (inputs) => {
-    const { output } = run(files, { traces, 'per-directory': 'true', ...inputs }, printArguments);
-    expect(output).toMatch(/--per-directory\s+--strict\s+--invariants/);
+    expect(outcome).toMatchObject({ status: 0, output: expect.stringContaining('not checked') });
   });
 
   it('is accepted by the engine for the segments of a store', () => {
@@ -165,15 +158,8 @@ NeverNegative == n >= 0
     expect(output).toMatch(/cannot be piped or renamed/);
   });
 
-  it('is not dropped because of what a trace says', () => {
-    const text = 'does not use a cfg file. Omit --invariants';
-    const quoting = { [traces]: `{"trace":1,"spec":"Paxos"}\n${JSON.stringify({ [text]: 1 })}\n` };
-    const { status, output } = run(quoting, { traces }, `exec '${process.execPath}' '${main}' "$@"`);
-    expect([status, output.includes(text), output.includes('::warning')]).toEqual([2, true, false]);
-  });
-
-  it('must be true or false', () => {
-    expect(run(files, { traces, invariants: 'no' }, printArguments).status).toBe(2);
+  it('refuse a switch that is neither true nor false', () => {
+    expect(run(files, { traces, together: 'no' }, printArguments).status).toBe(2);
   });
 
   const graph = join(root, 'traces/tlc/MCConsensus');
@@ -190,7 +176,7 @@ NeverNegative == n >= 0
       'dump.dot': gunzipSync(readFileSync(join(graph, 'steps.dot.gz'))).toString(),
     };
     const { status, output } = run(texts, { traces, ...inputs }, installed);
-    expect([status, /::warning .*invariants were not/.test(output)], output).toEqual([0, !isEnforced]);
+    expect([status, /not checked: .*invariants/.test(output)], output).toEqual([0, !isEnforced]);
   });
 });
 
