@@ -5,6 +5,9 @@ import { synod } from './synod.js';
 
 const trace = `{"trace":1,"spec":"ObservedPaxos","constants":{"Acceptor":["a"]}}
 {"action":"Promise","params":{"node":"a","ballot":1}}
+{"action":"Propose","params":{"node":"a","ballot":1,"value":"x"}}
+{"action":"Accept","params":{"node":"a","ballot":1,"value":"x"}}
+{"action":"Decide","params":{"node":"a","value":"x"}}
 `;
 
 it.each([

@@ -65,13 +65,18 @@ it('wins over the bundled model of a header', () =>
 
 it.each([
   ['has no cfg file', withoutCfg, ''],
-  ['cannot be parsed', { ...model, 'Consensus.tla': 'torn' }, ''],
-  ['lacks a constant', { ...model, 'Consensus.cfg': 'INIT Init NEXT Next' }, ''],
   ['is overruled by the engine', model, ' --engine model'],
-])('a module that %s is listed', async (_, files, options) => {
-  await expectRun(files, `check run.ndjson${options}`, 0, /not checked: Consensus\.tla/);
-  await expectRun(files, `check run.ndjson${options} --deny suspicious`, 2, /left-out/);
+])('a module that %s is a doubt', async (_, files, options) => {
+  await expectRun(files, `check run.ndjson${options}`, 2, /doubt left-out: Consensus\.tla/);
+  await expectRun(files, `check run.ndjson${options} --allow left-out`, 0, /allowed left-out/);
 });
+
+it.each([
+  [{ 'Consensus.tla': 'torn' }, /no module found/],
+  [{ 'Consensus.cfg': 'INIT Init NEXT Next' }, /Value has no value/],
+])('a module that fails to load with %j is an error', (edit, error) =>
+  expectRun({ ...model, ...edit }, 'check run.ndjson --allow left-out', 2, error),
+);
 
 it('a false ASSUME is no reason to use the bundled module', () =>
   expectRun(

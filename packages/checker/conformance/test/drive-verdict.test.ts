@@ -127,7 +127,7 @@ it.each([
   const result = assertDriven(model, adapter, { seed: 1, minLength: 2, plugins: [interruptOnRun(3)] }).catch(
     (error: unknown) => error,
   );
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(600_000);
   expect(((await result) as { code?: string } | undefined)?.code).toBe(expected);
 });
 

@@ -96,6 +96,9 @@ export function observeModel(
     compared ??= comparedOperations(custom, [...samples.values()].flat(), isEqual);
     if (compared.has(f)) return 'compared';
     if (returnsValue.test(f)) return 'ignored';
+    if (custom.resultUse?.(f, args, result) === 'acknowledgement') return 'acknowledgement';
+    // The checker itself compares the revision of a write.
+    if (custom.revision?.(f, args, result) !== undefined) return 'acknowledgement';
     return isAcknowledgement(args, result, isEqual) ? 'acknowledgement' : 'ignored';
   };
   const snapshot = (state: unknown): string => `${custom.key?.(state) ?? ''} ${describe(state)}`;

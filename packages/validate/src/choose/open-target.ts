@@ -1,20 +1,14 @@
 import { basename, dirname, join } from 'node:path';
 import {
-  fitToTlc,
+  type fitToTlc,
   folderOf,
   impliedActionsOf,
   type ModelEntry,
   openBundled,
-  openFitting,
-  openModel,
   openSelected,
   type Project,
-  raftTarget,
-  renamingTarget,
   restrictToBundled,
   traceConstants,
-  transcriptionOf,
-  typeScriptTarget,
 } from '@synod/models/internal';
 import { type Model } from '@synod/state-space/internal';
 import { type Config, InputError, key } from '@synod/tla';
@@ -64,6 +58,8 @@ export function createTargetOpener(context: ValidationContext): (trace: Trace) =
     graphs.getOrInsertComputed(model, async () => openBundled(await host.openProject(), model, host));
   const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
     const project = await host.openProject();
+    // These imports are late, because they load every TypeScript specification.
+    const { openModel, typeScriptTarget } = await import('@synod/models/internal');
     return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
   };
   const openBundledModel = async (
@@ -73,6 +69,7 @@ export function createTargetOpener(context: ValidationContext): (trace: Trace) =
     const project = await host.openProject();
     const { name, module } = entry;
     if (engine === 'tlc') {
+      const { transcriptionOf } = await import('@synod/models/internal');
       const { constantNames } = transcriptionOf(module).specification;
       const model = bundledTlcModel(project, entry, traceConstants(trace, constantNames));
       return { engine, model, target: hasGraph ? await openGraph(name) : undefined };
@@ -102,6 +99,7 @@ export function createTargetOpener(context: ValidationContext): (trace: Trace) =
         const { module } = route;
         if (module !== 'Raft')
           return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
+        const { raftTarget } = await import('@synod/models/internal');
         const target = await once(module, async () => raftTarget(await host.openProject()));
         return { engine: 'spec', target: withDisplayName(target, 'spec') };
       }
@@ -166,6 +164,7 @@ async function openFitted(
   model: string | undefined,
   openGraph: (model: string) => Promise<Model>,
 ): Promise<EngineChoice | undefined> {
+  const { fitToTlc, openFitting, renamingTarget } = await import('@synod/models/internal');
   const fitting = await openFitting(project, trace, model);
   if (fitting === undefined) return undefined;
   const { entry } = fitting.model;

@@ -2,13 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { remarkOn } from '@synod/checklist/internal';
-import {
-  chooseModels,
-  isTranscribed,
-  type ModelEntry,
-  noSpecificationError,
-  transcribedModules,
-} from '@synod/models/internal';
+import { chooseModels, type ModelEntry, noSpecificationError } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import type { Trace, TraceReport } from '@synod/trace-validation/internal';
 import type { ValidationContext } from '../context.js';
@@ -98,6 +92,8 @@ async function bundledRoute(
   if (constant !== undefined)
     return ownOr(new InputError('options', '--constant needs your own module: name it with --spec'));
   const project = await host.openProject();
+  // This loads every TypeScript specification, which a user's module does not need.
+  const { isTranscribed, transcribedModules } = await import('@synod/models/internal');
   const name = currentModelName(options.model ?? trace.header.model, trace);
   const fitted = (otherwise: Route): Route =>
     engine === 'graph' || engine === 'tlc' ? { type: 'fitted', model: name, otherwise } : otherwise;

@@ -31,7 +31,7 @@ const allowed: Readonly<Record<string, readonly [lines: number, reason: string]>
   'packages/cluster/services/src/state/apply-failure.ts': [2, "V8's and MessagePack's errors"],
   'packages/monitors/src/store/executions.ts': [1, 'a whole sentence without user text, to refine a report'],
   'tools/trace/src/checker/models/check-traces.ts': [1, 'avoids printing a location twice'],
-  'tools/trace/src/checker/validate/print-reports.ts': [1, 'avoids printing a location twice'],
+  'tools/trace/src/checker/validate/print-reports.ts': [2, 'avoids printing a location or a warning twice'],
   'tools/trace/src/usage/remedy.ts': [5, "commander's errors, and two hints on quoting a formula"],
 };
 

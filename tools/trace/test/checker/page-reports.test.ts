@@ -52,7 +52,7 @@ it('the report of a liveness violation has the property, the loop and the reason
   });
 });
 
-it('the report of a simulation is not shown as a pass, and says what was not checked', async () => {
+it('the report of a simulation has the verdict of the command, and says what was not checked', async () => {
   writeFileSync(join(dir, 'Plain.cfg'), 'SPECIFICATION Spec');
   const verdictOf = async (...flags: string[]): Promise<PageContent['specification']> => {
     await synod(['explore', 'Wait.tla', '--cfg', 'Plain.cfg', '--html', 'report.html', ...flags], {
@@ -62,7 +62,7 @@ it('the report of a simulation is not shown as a pass, and says what was not che
   };
   expect(await verdictOf()).toMatchObject({ verdict: 'passed' });
   expect(await verdictOf('--simulate', '--walks', '1')).toMatchObject({
-    verdict: 'inconclusive',
+    verdict: 'passed',
     says: expect.stringContaining('not checked: deadlock'),
   });
 });

@@ -46,6 +46,10 @@ it('one write that could be observed is enough', async () => {
   expect(console.log).toHaveBeenCalledWith(expect.stringContaining('1 more failed'));
   expect(await check([refused, good])).toBe('0');
   expect(await check([write(1, 7, 'info'), good])).toBe('0');
+  const queue = ['enqueue', 'dequeue'].flatMap((f) =>
+    ['invoke', 'ok'].map((type) => ({ process: 1, type, f, value: 1 })),
+  );
+  expect(await check([refused, queue])).toBe('2 unobserved-writes');
   expect(await check([write(1, 7, 'info'), refused])).toBe('2 no-responses unobserved-writes');
   expect(await check([[...write(1, 7, 'info'), ...read(null, 7)]])).toBe('0');
   expect(await check([read(5)], { initial: '5' })).toBe('0');

@@ -16,9 +16,10 @@ export class Suite {
   readonly #spans: FileSpan[] = [];
   readonly #histories = new Map<
     string,
-    { readonly checklist: Checklist; readonly emptiness?: Unchecked | undefined }
+    { readonly checklist: Checklist; readonly emptiness?: Unchecked | undefined; readonly model?: string }
   >();
-  #hasEvidence = false;
+  /** The models that some history has examined. */
+  readonly #examined = new Set<string>();
   #separate: readonly [ReturnType<typeof findSeparateFiles>] | undefined;
 
   /** An error means that the file could not be read. */
@@ -27,7 +28,7 @@ export class Suite {
     const checklist = new Checklist([check]);
     this.#histories.set(file, {
       checklist,
-      emptiness: result instanceof Error ? undefined : result.emptiness,
+      ...(result instanceof Error ? {} : { emptiness: result.emptiness, model: result.model }),
     });
     if (result instanceof Error) return checklist.leaveUndecided(check, result.message);
     const { verdict, unchecked, emptiness, accesses, history } = result;
@@ -40,7 +41,7 @@ export class Suite {
       ...unchecked,
       ...(history.unusedFields ?? []).map((field) => unusedFieldRemark(file, field)),
     ]);
-    this.#hasEvidence ||= verdict.type === 'linearizable' && emptiness === undefined;
+    if (verdict.type === 'linearizable' && emptiness === undefined) this.#examined.add(result.model);
     if (accesses === undefined || history.timeRange === undefined) return;
     const processes = new Set(history.events.map(({ process }) => process));
     processes.delete('nemesis');
@@ -51,9 +52,10 @@ export class Suite {
   conclude(file: string, options: RemarkOptions): Conclusion {
     this.#separate ??= [findSeparateFiles(this.#spans, 'merge their lines into one file, sorted by "time"')];
     const [separate] = this.#separate;
-    const { checklist, emptiness } = this.#histories.get(file) ?? { checklist: new Checklist() };
+    const { checklist, emptiness, model } = this.#histories.get(file) ?? { checklist: new Checklist() };
     // Among many random histories, one may examine nothing by chance.
-    if (emptiness && this.#hasEvidence) checklist.remark(emptiness, 'not-recorded', emptiness.reason);
+    if (emptiness && this.#examined.has(model ?? ''))
+      checklist.remark(emptiness, 'not-recorded', emptiness.reason);
     else if (emptiness) checklist.addUnchecked([emptiness]);
     if (separate?.file === file) checklist.addUnchecked([separate.check]);
     return checklist.conclude(options);
