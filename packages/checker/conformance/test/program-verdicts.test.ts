@@ -61,6 +61,16 @@ describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
     expect(await check(withP(correct), `${section} P`)).toBe('passed');
   });
 
+  // A trace that crosses a constraint is inconclusive.
+  it.skipIf(name === 'toCover').each([
+    ['CONSTRAINT Bound INVARIANT', 'n < 2', 'n < 2', 'n < 3'],
+    ['ACTION_CONSTRAINT Bound PROPERTY', "n' > 0", "[][n' > 0]_n", "[][n' # n + 2]_n"],
+  ])('checks the step just beyond the bound: %s', async (sections, bound, faulty, correct) => {
+    const bounded = (formula: string) => check(`${withP(formula)}\nBound == ${bound}`, `${sections} P`);
+    expect(await bounded(faulty)).toMatch(/^diverges.*\bP\b/s);
+    expect(await bounded(correct)).toBe('passed');
+  });
+
   it('does not pass an invariant that it cannot evaluate', async () => {
     expect(await check(withP(String.raw`6 \div (2 - n) # 9`), 'INVARIANT P')).not.toBe('passed');
   });
@@ -88,13 +98,16 @@ it('drive fails on a violation just beyond a constraint, if the program goes the
     "VARIABLE n Init == n = 0 Up == n' \\in {n + 1, n + 5} Next == Up Bound == n < 3 P == n < 5",
     'CONSTRAINT Bound INVARIANT P',
   );
-  const check = (size: number) => {
+  const check = (size: number, atBound = size) => {
     let n = 0;
-    const adapter = { reset: () => void (n = 0), step: () => void (n += size), observe: () => ({ n }) };
+    const step = (): boolean => n < (n += n < 2 ? size : atBound);
+    const adapter = { reset: () => void (n = 0), step, observe: () => ({ n }) };
     return outcome(assertConforms(spec, adapter));
   };
   expect(await check(1)).toBe('passed');
+  expect(await check(1, 0)).toBe('passed');
   expect(await check(5)).toMatch(/^diverges: invariant P/);
+  expect(await check(1, 5)).toMatch(/^diverges: invariant P.*behaviour: Up, Up, Up$/s);
 });
 
 it('assertEquivalent fails on a deadlock only if the cfg file asks for that check', async () => {

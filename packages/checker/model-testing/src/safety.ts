@@ -19,6 +19,8 @@ export interface Visit {
   readonly violation?: string | undefined;
 }
 
+export type Steps = readonly (readonly [from: number, to: number])[];
+
 export class Safety {
   readonly #model: ExtendedSpace;
   readonly #space: MonitoredSpace;
@@ -28,6 +30,7 @@ export class Safety {
   /** Why each check could not be evaluated. */
   readonly #errors = new Map<string, string>();
   readonly #visited = new Set<number>();
+  readonly #evaluatorsBeyond = new Map<ExtendedSpace, SafetyEvaluator>();
 
   constructor(model: ExtendedSpace) {
     const names = model.checks?.config?.properties ?? [];
@@ -68,12 +71,14 @@ export class Safety {
   }
 
   /** Says what the steps across a constraint violate. TLC checks them too, although it does not continue from them. */
-  beyond(space: ExtendedSpace, steps: readonly (readonly [number, number])[]): string | undefined {
-    const evaluator = this.#evaluator.detached()(space);
-    return this.#visit(
-      [],
-      steps.flatMap(([from, to]) => evaluator.failuresOn(from, to)),
-    ).violation;
+  beyond(space: ExtendedSpace, steps: Steps): string | undefined {
+    return this.#visit([], this.failuresBeyond(space, steps)).violation;
+  }
+
+  /** Like `beyond`, for steps that the program has not taken, so the verdict is not affected. */
+  failuresBeyond(space: ExtendedSpace, steps: Steps): readonly SafetyFailure[] {
+    const evaluator = this.#evaluatorsBeyond.getOrInsertComputed(space, this.#evaluator.detached());
+    return steps.flatMap(([from, to]) => evaluator.failuresOn(from, to));
   }
 
   /** Decides the invariants and properties, from the states so far. */

@@ -29,8 +29,12 @@ import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
 import {
   type DriveContext,
+  disabledStepFields,
+  isUnsafeExit,
   knowsDisabledSteps,
+  type Plan,
   type RunOutcome,
+  type RunState,
   runPlan,
   transitionKey,
   UnreadableAfterStep,
@@ -69,6 +73,8 @@ export class Driver {
   readonly #canProbe: boolean;
   readonly #taken = new Set<string>();
   readonly #probed = new Set<number>();
+  /** The states whose steps across a constraint have been planned. */
+  readonly #exited = new Set<string>();
   /** `refusals` counts rejected disabled steps, and `left` counts abandoned behaviours. */
   readonly #total = { behaviours: 0, steps: 0, refusals: 0, left: 0 };
 
@@ -98,11 +104,26 @@ export class Driver {
     probed: Set<number> = this.#probed,
   ): Promise<DriveFailure | undefined> {
     const context = this.#context;
-    const run = await this.#withAdvice(
-      runPlan(context, { behaviour }, this.#refusals && this.#canProbe ? probed : undefined),
+    // A step across a constraint ends a run, so each gets its own.
+    const exits: Plan[] = [];
+    const exited = probed === this.#probed ? this.#exited : new Set<string>();
+    const planExits = (at: RunState): void => {
+      const key = at.unconstrained?.states.join();
+      if (key === undefined || exited.has(key)) return;
+      exited.add(key);
+      for (const label of context.labels)
+        if (isUnsafeExit(at, label)) exits.push(disabledStepFields(at, label).plan);
+    };
+    let run = await this.#withAdvice(
+      runPlan(context, { behaviour }, this.#refusals && this.#canProbe ? probed : undefined, planExits),
     );
     if (probed !== this.#probed) for (const state of probed) this.#probed.add(state);
     this.#count(run);
+    for (const plan of exits) {
+      if (run.failed !== undefined) break;
+      run = await this.#withAdvice(runPlan(context, plan, undefined));
+      this.#count(run);
+    }
     const { failed } = run;
     if (failed === undefined) return undefined;
     const failedRun = { ...run, failed };

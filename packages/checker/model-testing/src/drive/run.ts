@@ -12,7 +12,7 @@ import { initialStatesLike, omissions, type Path } from './hidden-variables.js';
 import { isEverEnabled, type Requests } from './labels.js';
 import { mismatchText, type Observation, type Observer } from './observer.js';
 import type { DriveFailure } from './report.js';
-import { stepsBetween, type UnconstrainedStates } from './unconstrained.js';
+import type { UnconstrainedStates } from './unconstrained.js';
 
 /** The model, adapter and caches that all runs share. */
 export interface DriveContext extends Requests {
@@ -36,7 +36,7 @@ export interface DriveContext extends Requests {
 /** The steps to perform in a run (one execution of the implementation, from `reset`). */
 export interface Plan {
   readonly behaviour: SpaceBehaviour;
-  /** A final step that is attempted if it is disabled at the end of the behaviour. */
+  /** A final step that is attempted if it is disabled at the end of the behaviour, or if `isUnsafeExit`. */
   readonly disabledStep?: Label;
 }
 
@@ -173,15 +173,17 @@ function describeThrow(
  *
  * @param probed the states in which all disabled steps have been attempted. The run attempts them in each new state, and
  * adds that state to the set. If undefined, no state is probed
+ * @param onState called in each state that the run reaches
  * @throws InputError if the adapter violates its contract
  */
 export async function runPlan(
   context: DriveContext,
-  { behaviour, disabledStep }: Plan,
+  plan: Plan,
   probed: Set<number> | undefined,
+  onState?: (run: RunState) => void,
 ): Promise<RunOutcome> {
-  const run = startRun(context, behaviour.start);
-  return outcomeOf(run, await runSteps(run, behaviour, disabledStep, probed));
+  const run = startRun(context, plan.behaviour.start);
+  return outcomeOf(run, await runSteps(run, plan, probed, onState));
 }
 
 /** A run before its `reset`. */
@@ -214,19 +216,21 @@ export function outcomeOf(run: RunState, stop: StopReason): RunOutcome {
 
 async function runSteps(
   run: RunState,
-  behaviour: SpaceBehaviour,
-  disabledStep: Label | undefined,
+  { behaviour, disabledStep }: Plan,
   probed: Set<number> | undefined,
+  onState: ((run: RunState) => void) | undefined,
 ): Promise<StopReason> {
   const resetFailure = await reset(run, behaviour.start);
   if (resetFailure !== undefined) return resetFailure;
   for (const [index, step] of [...behaviour.steps, undefined].entries()) {
+    onState?.(run);
     const stop =
       (probed && (await probeState(run, probed, labelsAt(run.context, behaviour, index)))) ??
       (step && (await takeStep(run, step)));
     if (stop !== undefined) return stop;
   }
-  const isDue = disabledStep !== undefined && isDisabled(run, disabledStep);
+  const isDue =
+    disabledStep !== undefined && (isDisabled(run, disabledStep) || isUnsafeExit(run, disabledStep));
   return isDue ? attemptDisabledStep(run, disabledStep) : undefined;
 }
 
@@ -250,6 +254,16 @@ export function isDisabled(run: RunState, label: Label): boolean {
   return (
     run.candidates.every(({ state }) => !isEnabled(run, state, label)) &&
     run.unconstrained?.mayAccept(label) !== true
+  );
+}
+
+/** Whether only a constraint excludes a step that may violate a check. The program must not be found to take it. */
+export function isUnsafeExit(run: RunState, label: Label): boolean {
+  const { context, candidates, unconstrained } = run;
+  return (
+    unconstrained?.size === candidates.length &&
+    candidates.every(({ state }) => !isEnabled(run, state, label)) &&
+    context.safety.failuresBeyond(unconstrained.space, unconstrained.steps(label)).length > 0
   );
 }
 
@@ -291,21 +305,27 @@ async function probeState(run: RunState, probed: Set<number>, labels: readonly L
   return undefined;
 }
 
-/** Attempts a disabled step, which the implementation must reject. */
+/** Attempts a step that the graph lacks. The implementation must reject it, unless only a constraint excludes it. */
 export async function attemptDisabledStep(run: RunState, label: Label): Promise<StopReason> {
   const { space } = run.context.model;
   const failureFields = disabledStepFields(run, label);
+  const exit = isDisabled(run, label) ? undefined : run.unconstrained;
+  const name = `the ${exit ? 'excluded' : 'disabled'} step ${label.key}`;
   const response = await requestStep(run, label, undefined);
-  if ('error' in response) {
-    return {
-      kind: 'threw',
-      ...failureFields,
-      ...describeThrow(`the disabled step ${label.key}`, response.error),
-    };
-  }
+  if ('error' in response) return { kind: 'threw', ...failureFields, ...describeThrow(name, response.error) };
   if (response.value === false) return observeRejection(run, label);
   const observation = await observe(run);
   run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
+  if (exit !== undefined) {
+    if ('error' in observation)
+      return {
+        kind: 'threw',
+        ...failureFields,
+        ...describeThrow(`observe after ${name}`, observation.error),
+      };
+    run.unconstrained = exit.after(label, observation.value, run.context.hidden);
+    return leaveModel(run, exit, failureFields);
+  }
   const advice = isEverEnabled(run.context, label.action)
     ? ''
     : '. The adapter must return false for it, even if the generated types omit it';
@@ -313,7 +333,9 @@ export async function attemptDisabledStep(run: RunState, label: Label): Promise<
   return { kind: 'not-allowed', ...failureFields, message };
 }
 
-function disabledStepFields({ candidates }: RunState, label: Label): Pick<RunFailure, 'label' | 'plan'> {
+type StepFields = { readonly label: Label; readonly plan: Plan };
+
+export function disabledStepFields({ candidates }: RunState, label: Label): StepFields {
   return { label, plan: { behaviour: behaviourReaching(candidates[0] as Candidate), disabledStep: label } };
 }
 
@@ -390,14 +412,9 @@ export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopR
   run.observation = observation.value;
   run.candidates = possible.filter(({ state }) => matchesObservation(run, state));
   const before = run.unconstrained;
-  if (hasLeftModel(run, label)) {
-    run.steps += 1;
-    // After an earlier step may have crossed a constraint, the checks need not hold any more.
-    const crossing = before?.size === candidates.length ? stepsBetween(before, run.unconstrained, label) : [];
-    return (
-      violationAfter(before && context.safety.beyond(before.space, crossing), failureFields) ?? 'abandoned'
-    );
-  }
+  // After an earlier step may have crossed a constraint, the checks need not hold any more.
+  if (hasLeftModel(run, label))
+    return leaveModel(run, before?.size === candidates.length ? before : undefined, failureFields);
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
     const message = `after ${label.key}, the implementation's state does not match the specification: ${describeMismatch(run, states)}`;
@@ -411,10 +428,15 @@ export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopR
   return violationAfter(run.visit.violation, failureFields);
 }
 
-function violationAfter(
-  violation: string | undefined,
-  { label, plan }: { readonly label: Label; readonly plan: Plan },
-): RunFailure | undefined {
+/** Ends a run with a step across a constraint, and checks that step if it began in the model. */
+function leaveModel(run: RunState, before: UnconstrainedStates | undefined, fields: StepFields): StopReason {
+  run.steps += 1;
+  const targets = new Set(run.unconstrained?.states);
+  const steps = before?.steps(fields.label).filter(([, to]) => targets.has(to)) ?? [];
+  return violationAfter(before && run.context.safety.beyond(before.space, steps), fields) ?? 'abandoned';
+}
+
+function violationAfter(violation: string | undefined, { label, plan }: StepFields): RunFailure | undefined {
   if (violation === undefined) return undefined;
   const message = `${violation} after ${label.key}. The specification allows that step, so it has the bug too`;
   return { kind: 'violation', label, plan, message };

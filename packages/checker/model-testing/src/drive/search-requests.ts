@@ -4,6 +4,7 @@ import type { SpaceStep } from '@synod/state-space/internal';
 import {
   attemptDisabledStep,
   isDisabled,
+  isUnsafeExit,
   observeRejection,
   type RunState,
   type StopReason,
@@ -12,7 +13,7 @@ import {
 
 export interface Request {
   readonly label: Label;
-  /** The intended transition. Undefined for a disabled step. */
+  /** The intended transition. Undefined for a step that the graph lacks. */
   readonly step?: SpaceStep;
 }
 
@@ -21,6 +22,7 @@ export function requestsAt(run: RunState, refusals: boolean): readonly Request[]
   const { labels, stepsOf } = run.context;
   return labels.flatMap((label): readonly Request[] => {
     if (isDisabled(run, label)) return refusals ? [{ label }] : [];
+    if (isUnsafeExit(run, label)) return [{ label }];
     const steps = run.candidates.flatMap(({ state }) => stepsOf(state, label));
     return [...new Map(steps.map((step) => [step.to, { label, step }])).values()];
   });

@@ -4,6 +4,7 @@ import type { Label } from '@synod/spec';
 import { type ExtendedSpace, matches, type StateSpace } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { stepLookup } from '../behaviour/by-labels.js';
+import type { Steps } from '../safety.js';
 import { omissions, type Path } from './hidden-variables.js';
 import type { Observation } from './observer.js';
 
@@ -16,6 +17,8 @@ export interface UnconstrainedStates {
   mayAccept(label: Label): boolean;
   /** Whether a step is disabled in some of the states. Also true if that cannot be evaluated. */
   mayReject(label: Label): boolean;
+  /** The steps with a label from any of the states. Empty if they cannot be evaluated. */
+  steps(label: Label): Steps;
   /** The states after a step that match an observation. Undefined if they cannot be evaluated. */
   after(label: Label, observation: Observation, hidden: readonly Path[]): UnconstrainedStates | undefined;
 }
@@ -58,6 +61,8 @@ function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedSt
     states,
     mayAccept: (label) => successors(label)?.some((targets) => targets.length > 0) ?? true,
     mayReject: (label) => successors(label)?.some((targets) => targets.length === 0) ?? true,
+    steps: (label) =>
+      states.flatMap((from, index) => successors(label)?.[index]?.map((to) => [from, to] as const) ?? []),
     after(label, { checks }, hidden) {
       const targets = successors(label)?.flat();
       const isMatch = (state: number): boolean =>
@@ -66,19 +71,6 @@ function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedSt
       return targets && statesOf(space, [...new Set(targets)].filter(isMatch));
     },
   };
-}
-
-/** The steps with a label that lead from some of the states to some of the others. */
-export function stepsBetween(
-  { space, states }: UnconstrainedStates,
-  after: UnconstrainedStates | undefined,
-  label: Label,
-): readonly (readonly [from: number, to: number])[] {
-  if (after === undefined) return [];
-  const targets = new Set(after.states);
-  return states.flatMap((from) =>
-    stepLookup(space)(from, label).flatMap(({ to }) => (targets.has(to) ? [[from, to] as const] : [])),
-  );
 }
 
 function valueOf(space: StateSpace, state: number, variable: string): TlaValue {
