@@ -45,6 +45,16 @@ it.each([
     });
 });
 
+it.each(['J = N', raw`J \in {0, N}`, '(N :> TRUE)[J]', 'Cardinality({J, N}) = 1', '<<J>> = <<N>>'])(
+  'never takes %s for false, if the literal N is the JSON number',
+  async (formula) => {
+    const withNumber = (text: string) => assume(text, formula.replace('N', text));
+    for (const text of ['2147483647', '-2147483648']) expect((await withNumber(text)).verdict).toBe('holds');
+    for (const text of ['4294967299', '-2147483649'])
+      expect((await withNumber(text)).message).toContain(`${text} does not fit in 32 bits`);
+  },
+);
+
 it.each<CheckModelOptions>([
   {},
   { memoize: false },

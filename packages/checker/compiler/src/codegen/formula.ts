@@ -69,7 +69,11 @@ const unsupported: Write<Formula> = (_, { span }) => {
  * yield a value.
  */
 const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
-  constant: (w, { value }) => w.constant(value),
+  // A JSON number beyond 32 bits has another representation, so it would differ from the same literal.
+  constant: (w, { value, span }) =>
+    typeof value === 'number' && value !== (value | 0)
+      ? w.call('overflow', `"${value}"`, span)
+      : w.constant(value),
   variable: (w, { index }) => `${w.states.now}${index}`,
   instanceVariable: writeInstanceVariable,
   local: writeLocal,

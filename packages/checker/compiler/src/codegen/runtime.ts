@@ -29,7 +29,7 @@ import { treeWithCopies } from '../trees/bags.js';
 import { patchedFunction, unlessFailing } from '../trees/updates.js';
 import { withContext } from '../values/context.js';
 import { toTla } from '../values/convert.js';
-import { fail, rejectValues } from '../values/errors.js';
+import { fail, overflow, rejectValues } from '../values/errors.js';
 import { show } from '../values/format.js';
 import { internFunction, pairOf, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
 import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
@@ -125,6 +125,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   run: Object.fromEntries(Array.from(operations, ([name, operation]) => [name, operation.run])),
   requireBoolean,
   fail,
+  overflow,
   unionOfParts,
   lazily,
   // Evaluates a primed expression, in which `TLCGet("level")` is the level of the next state.
