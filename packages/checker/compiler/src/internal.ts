@@ -73,7 +73,7 @@ export type { SharedSearchOptions } from './search/beside-walks.js';
 export { runTimeSliced } from './search/deadline.js';
 export { checkAssumptions } from './search/failure.js';
 export { heapLimit, machineMemory } from './search/memory.js';
-export { defaultDepth, type TlcValues, takeWalks } from './search/simulate.js';
+export { defaultDepth, type TlcValues, takeWalks, type WalkOptions } from './search/simulate.js';
 export { graphOfWalks } from './search/state-graph.js';
 export { exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';

@@ -149,6 +149,8 @@ function listUnmatchedRecords(checklist: Checklist, { logs, outcome, search }: P
     remark(`no step matches ${log}[${index}]${place}${why}`);
   } else if (matched < total && outcome.type === 'complete' && (search.left ?? 0) === 0)
     remark(`only ${matched} of its ${total} records were seen to match`);
+  else if (matched < total && outcome.type === 'walked')
+    remark(`the best walk matched only ${matched} of its ${total} records: search it without a simulation`);
 }
 
 /** Decides the checks when the search never started. */

@@ -1,11 +1,18 @@
 // How far a trace specification gets in its logs, and why it gets no further.
 import type { Formula, PathState } from '@synod/compiler';
-import { contains, isTlcGet, type StateAtLevel, type TraceLog, traceLogs } from '@synod/compiler/internal';
+import {
+  contains,
+  isTlcGet,
+  type StateAtLevel,
+  type TraceLog,
+  traceLogs,
+  type WalkOptions,
+} from '@synod/compiler/internal';
 import { key } from '@synod/tla';
 import { type BestEffort, bestEffort } from './best-effort.js';
 import type { Job } from './job.js';
 import { type LogMatch, type PhaseResults, violatedPostcondition } from './phases.js';
-import { recordSources } from './search.js';
+import { notStarted, recordSources, type Search } from './search.js';
 import type { UnmatchedLine } from './trace.js';
 
 type Candidate = StateAtLevel & { readonly path: () => readonly PathState[] };
@@ -20,25 +27,19 @@ export function matchLogs(job: Job, results: PhaseResults): LogMatch | undefined
   const isInline = recordSources(job).every(({ op }) => op === 'tuple');
   if (outcome.type === 'complete' && isInline && violatedPostcondition(results) === undefined)
     return undefined;
-  const furthest = outcome.type === 'complete' ? search.furthest?.() : undefined;
+  const furthest = outcome.type === 'complete' || outcome.type === 'walked' ? search.furthest?.() : undefined;
   const path = 'path' in outcome ? outcome.path : (furthest ?? []);
   const states = path.map((state, index) => ({ state, level: index + 1 }));
   const [initial] = states;
   const last = states.at(-1);
   if (initial === undefined || last === undefined) return undefined;
   const attempt = bestEffort(job.deadline);
-  // The search has already printed the output of `Print`.
-  const run = { ...search, seconds: 0, print: (): void => {} };
-  const logs = (attempt(() => traceLogs(job.source, run, initial)) ?? []).filter(({ indexAt }) =>
+  const logs = logsOf(job, search, initial, attempt).filter(({ indexAt }) =>
     states.every((at, index) => indexAt(at) >= indexAt(states[index - 1] ?? at)),
   );
   const role = roleOf(job, results, logs);
   if (logs.length === 0 || (isInline && role === 'unrelated')) return undefined;
-  const matchedAt = (at: StateAtLevel): number =>
-    logs.reduce(
-      (sum, { indexAt, records }) => sum + Math.min(Math.max(indexAt(at) - 1, 0), records.length),
-      0,
-    );
+  const matchedAt = (at: StateAtLevel): number => matchedIn(logs, at);
   const total = logs.reduce((sum, log) => sum + log.records.length, 0);
   // Ranking decodes every state, which an accepted trace can do without.
   const highest =
@@ -64,6 +65,32 @@ export function matchLogs(job: Job, results: PhaseResults): LogMatch | undefined
     records,
     lastMatched: log && recordAt(log, previous, attempt),
     ...(pending.length > 0 && { nextRecords: pending.map((other) => recordAt(other, last, attempt)) }),
+  };
+}
+
+function logsOf(job: Job, search: Search, initial: StateAtLevel, attempt: BestEffort): readonly TraceLog[] {
+  // The search prints the output of `Print` itself.
+  return attempt(() => traceLogs(job.source, { ...search, seconds: 0, print: () => {} }, initial)) ?? [];
+}
+
+function matchedIn(logs: readonly TraceLog[], at: StateAtLevel): number {
+  return logs.reduce(
+    (sum, { indexAt, records }) => sum + Math.min(Math.max(indexAt(at) - 1, 0), records.length),
+    0,
+  );
+}
+
+/** Keeps the walk that consumes the most records. With silent steps, that need not be the longest. */
+export function furthestWalk(job: Job): Pick<WalkOptions, 'onWalk'> & Pick<Search, 'furthest'> {
+  let logs: readonly TraceLog[] | undefined;
+  let best = { matched: -1, path: [] as readonly PathState[] };
+  return {
+    furthest: () => best.path,
+    onWalk(length, stateAt) {
+      logs ??= logsOf(job, notStarted, { state: stateAt(0), level: 1 }, bestEffort(job.deadline));
+      const matched = matchedIn(logs, { state: stateAt(length - 1), level: length }) || 0;
+      if (matched > best.matched) best = { matched, path: Array.from({ length }, (_, at) => stateAt(at)) };
+    },
   };
 }
 

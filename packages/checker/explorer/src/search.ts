@@ -5,7 +5,6 @@ import {
   type EngineExploration,
   type EngineExploreOptions,
   exploreEngine,
-  type SimulationOptions,
 } from '@synod/compiler/explore/internal';
 import {
   evaluatedFormulas,
@@ -16,6 +15,7 @@ import {
   type SharedSearchOptions,
   type TlcValues,
   takeWalks,
+  type WalkOptions,
 } from '@synod/compiler/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
@@ -149,18 +149,23 @@ async function runSimulation(
   const { simulate, onProgress, onPrint } = options;
   requireSimulatable(job);
   const depthOption = host.optionName('simulate.depth');
+  const readsLog = recordSources(job).some(({ op }) => op !== 'tuple');
+  const { onWalk, furthest } = readsLog ? (await import('./log-match.js')).furthestWalk(job) : {};
   const settings = {
     ...stop,
     ...simulate,
+    onWalk,
     ...(onPrint === undefined ? {} : { onPrint }),
     check: engineChecks(job),
     onProgress: ({ states: distinct, walks, generated = 0, depth = 0 }) => {
       onProgress?.({ states: distinct, walks });
       onSearch({ ...notStarted, distinct, walks, generated, depth });
     },
-  } satisfies SimulationOptions;
+  } satisfies WalkOptions;
   const durationMs = simulate?.durationMs;
-  if (durationMs !== undefined) return runTimed(job, stop, { ...settings, durationMs, depthOption });
+  const followed = furthest && { furthest };
+  if (durationMs !== undefined)
+    return { ...followed, ...(await runTimed(job, stop, { ...settings, durationMs, depthOption })) };
   const checker = hasTemporalProperties(model)
     ? (await import('./liveness/check.js')).walkChecker(model, depthOption)
     : undefined;
@@ -168,7 +173,7 @@ async function runSimulation(
     ...settings,
     onWalks: checker?.onWalks,
   });
-  return { ...simulation, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
+  return { ...simulation, ...followed, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
 }
 
 async function runTimed(

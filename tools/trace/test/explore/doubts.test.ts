@@ -113,6 +113,32 @@ S == x = 1 /\ [][x <= Len(Log) /\ Log[x].n = x - 1 /\ x' = x + 1]_x`;
   expect(/log\.ndjson:3[^]*false: Log\[x\]\.n = x - 1/.test(result.texts[0] ?? '')).toBe(values.includes(7));
 });
 
+it.each([
+  [[0, 1, 2], {}, 'holds'],
+  [[0, 1, 7], {}, 'inconclusive'],
+  [[0, 1, 2], { durationMs: 60_000 }, 'holds'],
+  [[0, 1, 7], { durationMs: 60_000 }, 'inconclusive'],
+])('random walks over the log %j, with %j, have the verdict %s', async (values, limits, verdict) => {
+  const dir = temporaryDir();
+  const [log, module] = [join(dir, 'log.ndjson'), join(dir, 'M.tla')];
+  writeFileSync(log, values.map((n) => `{"n":${n}}\n`).join(''));
+  // The longest walks take silent steps for ever, and match nothing.
+  const text = raw`---- MODULE M ----
+EXTENDS Naturals, Sequences, Json
+VARIABLES l, n
+Log == ndJsonDeserialize(${JSON.stringify(log)})
+Init == l = 1 /\ n = 0
+Next == \/ n = 0 /\ l <= Len(Log) /\ Log[l].n = l - 1 /\ l' = l + 1 /\ n' = n
+        \/ l = 1 /\ n' = n + 1 /\ UNCHANGED l
+Inv == l < 5
+====`;
+  writeFileSync(module, text);
+  writeFileSync(join(dir, 'M.cfg'), 'INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE');
+  const result = await checkModel(module, { simulate: { walks: 30, depth: 20, ...limits } });
+  expect(result.verdict, result.message).toBe(verdict);
+  expect(result.message.includes('only 2 of its 3 records')).toBe(verdict !== 'holds');
+});
+
 describe('a PlusCal algorithm', () => {
   const algorithm = '(* --algorithm A { { skip } } *)\nTermination == <>(x = 2)';
 

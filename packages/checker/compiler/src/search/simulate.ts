@@ -16,7 +16,7 @@ import { checkAssumptions, outcomeOf, type SearchFailure } from './failure.js';
 import { type ExploredGraph, graphOfWalks } from './state-graph.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { Turn } from './turns.js';
-import type { Ending, EngineExploreOptions } from './types.js';
+import type { Ending, EngineExploreOptions, PathState } from './types.js';
 
 export interface SimulationOptions
   extends Pick<EngineExploreOptions, 'check' | 'signal' | 'onPrint' | 'deadline' | 'onInterrupt'> {
@@ -68,6 +68,12 @@ export async function simulateEngine(engine: Engine, options: SimulationOptions 
   return simulation;
 }
 
+export interface WalkOptions extends SimulationOptions {
+  readonly turn?: Turn | undefined;
+  /** Receives each finished walk: its length, and a function that decodes one of its states during the call. */
+  readonly onWalk?: ((length: number, stateAt: (index: number) => PathState) => void) | undefined;
+}
+
 /** What `TLCGet` reads after a simulation. */
 export type TlcValues = Pick<EvaluationContext, 'tlcGet' | 'registers'>;
 
@@ -81,7 +87,7 @@ interface Timing {
 /** The implementation of {@link simulateEngine}, and of one thread of a timed simulation. */
 export async function takeWalks(
   engine: Engine,
-  options: SimulationOptions & { readonly turn?: Turn | undefined },
+  options: WalkOptions,
   timing?: Timing,
 ): Promise<Simulation & { readonly tlc: TlcValues }> {
   const random = timing ? wideRandom(options.seed ?? 0, 'operators') : seededGenerator(options.seed);
@@ -119,7 +125,7 @@ const batchStates = 20_000;
 class RandomWalks {
   readonly runtime: TlcRuntime;
   exitRequested = false;
-  readonly #options: SimulationOptions;
+  readonly #options: WalkOptions;
   readonly #limits: { readonly walks: number; readonly depth: number };
   readonly #random: () => number;
   readonly #stats = { walks: 0, states: 0, depth: 0 };
@@ -138,7 +144,7 @@ class RandomWalks {
   #batch: Int32Array[][] = [];
   #batchStates = 0;
 
-  constructor(engine: Engine, options: SimulationOptions, timing: Timing | undefined) {
+  constructor(engine: Engine, options: WalkOptions, timing: Timing | undefined) {
     const { check, seed = 0, walks = 1000, depth = defaultDepth } = options;
     this.#options = options;
     this.#limits = { walks, depth };
@@ -246,9 +252,10 @@ class RandomWalks {
   }
 
   #endWalk({ isLast = this.#isLastWalk } = {}): Ending | undefined {
-    const { onWalks } = this.#options;
+    const { onWalk, onWalks } = this.#options;
     const walk = this.#walk;
     this.#walk = [];
+    onWalk?.(walk.length, (index) => this.#stepper.engine.decode(walk[index] as Int32Array, 0));
     if (onWalks === undefined) return undefined;
     this.#batch.push(walk);
     this.#batchStates += walk.length;
