@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { filesRead } from './builtins/io.js';
 export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
 export { findIgnoredInput, terminationOption } from './checklist/ignored-input.js';
 export { allowancesIn, checklistFor, type ModelChecks, type Policy } from './checklist/model.js';

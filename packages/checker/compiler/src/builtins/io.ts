@@ -77,8 +77,12 @@ function fileSystem(span: Span): FileSystem {
   return fs;
 }
 
+/** The files that specifications have read in this thread, as they name them. */
+export const filesRead: Set<string> = new Set();
+
 function read(operator: string, file: Value, span: Span): string {
   const name = requireString(operator, file, span);
+  filesRead.add(name);
   try {
     return validText(decodeText(fileSystem(span).readFileSync(name)), {});
   } catch (error) {

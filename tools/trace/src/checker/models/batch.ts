@@ -1,6 +1,6 @@
 // What a supervised process of `synod check` runs. Small models share it, because starting costs more than they do.
 import { json } from 'node:stream/consumers';
-import { heapLimit } from '@synod/compiler/internal';
+import { filesRead, heapLimit } from '@synod/compiler/internal';
 import { notifySupervisor } from '../../terminal/supervisor.js';
 import type { ExploreFlags } from '../explore/flags.js';
 import { limitHeapGrowth } from '../explore/heap-growth.js';
@@ -28,7 +28,9 @@ export async function runBatch(): Promise<void> {
   if (isGitHub()) escapeWorkflowCommands(process.stderr);
   limitHeapGrowth();
   for (const job of batch.jobs) {
-    notifySupervisor?.({ type: 'result', value: await runJob(job, batch) });
+    const value: JobResult = { ...(await runJob(job, batch)), filesRead: [...filesRead] };
+    filesRead.clear();
+    notifySupervisor?.({ type: 'result', value });
     if (process.memoryUsage.rss() > Math.min(maxResidentBytes, heapLimit() / 2)) return;
   }
 }

@@ -86,3 +86,14 @@ export function fatesOf(
     ignored(`of ${ownCfg.file}`, `it does not count with ${notForRows}`);
   return { files, leftOut };
 }
+
+/** Only running a model shows which files it reads. */
+export function withUsed({ files, leftOut }: Fates, read: readonly string[]): Fates {
+  const paths = new Set(read.map((file) => resolve(file)));
+  return {
+    files: files.map((entry) =>
+      entry.fate === 'left out' && paths.has(resolve(entry.file)) ? { ...entry, fate: 'used' } : entry,
+    ),
+    leftOut: leftOut.filter(({ name }) => !paths.has(resolve(name))),
+  };
+}

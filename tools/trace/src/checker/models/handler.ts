@@ -9,6 +9,7 @@ import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { selectEngine } from '../explore/tlc/select.js';
 import type { ValidateOptions } from '../validate/options.js';
 import type { Batch } from './batch.js';
+import { type Fates, withUsed } from './fates.js';
 import { filesOf, type Job } from './job.js';
 import type { Plan } from './plan.js';
 import { printResult, rowPrinter } from './report.js';
@@ -25,11 +26,13 @@ export async function checkModelsCommand(
   await selectEngine(flags);
   const { jobs, shard: ofFiles } = selectShard(plan, traceFlags.shard);
   let shard = ofFiles;
+  let fates: Fates = plan;
   const printRow = rowPrinter(jobs, flags);
   const pending = [...jobs];
   const rows: Row[] = [];
   let startedAt = performance.now();
-  const finishJob = ({ rows: found, shard: part }: JobResult): void => {
+  const finishJob = ({ rows: found, shard: part, filesRead = [] }: JobResult): void => {
+    fates = withUsed(fates, filesRead);
     const job = pending.shift();
     startedAt = performance.now();
     for (const row of found) {
@@ -56,8 +59,11 @@ export async function checkModelsCommand(
       finishJob({ rows: rowsForCrash(job, end, (performance.now() - startedAt) / 1000) });
   }
   for (const job of pending.splice(0)) finishJob({ rows: unfinishedRows(job, 'interrupted', {}) });
-  const conclusion = settle(withLeftOut(concludeRows(rows, shard, isInterrupted), flags), flags);
-  await printResult({ rows, plan, shard, conclusion }, flags).finally(release);
+  const conclusion = settle(
+    withLeftOut(concludeRows(rows, shard, isInterrupted), { ...flags, leftOut: fates.leftOut }),
+    flags,
+  );
+  await printResult({ rows, plan: { ...plan, ...fates }, shard, conclusion }, flags).finally(release);
   return conclusion;
 }
 

@@ -32,6 +32,8 @@ export interface JobResult {
   readonly rows: readonly Row[];
   /** Set if the job itself has divided its files among the shards. */
   readonly shard?: ShardReport | undefined;
+  /** The files that its specifications have read, such as the log of a trace specification. */
+  readonly filesRead?: readonly string[];
 }
 
 /** The full report of a row. The summary of a search that was stopped already has the reason. */

@@ -127,6 +127,16 @@ describe('a folder of models', () => {
     expect((await check({ ...dock, [name]: content }, '.')).status).toBe(status);
   });
 
+  it.each([
+    [[], 0],
+    [['other.ndjson'], 2],
+  ])('counts the log that a model reads as used, and leaves out %j', async (others, exitCode) => {
+    const module = counter.replace('TLC', 'TLC, Json\nASSUME ndJsonDeserialize("./log.ndjson")[1].n = 1');
+    const logs = Object.fromEntries(['log.ndjson', ...others].map((name) => [name, '{"n":1}\n']));
+    const { json } = await check({ 'C.tla': module, 'C.cfg': counting('Cycles'), ...logs }, '.');
+    expect(json).toMatchObject({ exitCode, ignoredFiles: others });
+  });
+
   it('doubts an ITF trace, which names no module', async () => {
     const itf = JSON.stringify({ '#meta': { format: 'ITF' }, vars: ['x'], states: [{ x: 0 }] });
     const { json } = await check({ ...dock, 'run.itf.json': itf, 'package.json': '{"name":"x"}' }, '.');
