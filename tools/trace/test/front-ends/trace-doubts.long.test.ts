@@ -18,6 +18,7 @@ Take == stock' = stock - 1
 Sell == stock > 0 /\ stock' = stock - 1
 Next == Add \/ Take \/ Sell
 NotNegative == stock >= 0
+NotRound == stock # 5000
 Always == []NotNegative
 Still == stock' = 1 - stock
 ====`;
@@ -95,6 +96,20 @@ describe.each([
     expect(await exitCode(correct, `${sections}\n\\* synod: allow ${doubt}`, { deny })).toBe(2);
   });
 });
+
+it.each(['total', 'clock'])(
+  'evaluates a state predicate in each state of a streamed run in %s order',
+  async (order) => {
+    const event = (seq: number) => ({
+      action: 'Add',
+      ...(order === 'clock' && { process: 'a', seq, clock: { a: seq + 1 } }),
+    });
+    const text = ndjson({ ...header, order }, ...Array.from({ length: 12_000 }, (_, seq) => event(seq)));
+    expect(await exitCode(text, 'PROPERTY NotNegative')).toBe(0);
+    expect(await exitCode(text, 'PROPERTY NotRound')).toBe(2);
+    expect(await exitCode(text, 'PROPERTY NotRound', { allow: ['initial-states-only'] })).toBe(0);
+  },
+);
 
 describe('a log', () => {
   const rule = (action: string) => ({ when: { '$.action': action }, action });

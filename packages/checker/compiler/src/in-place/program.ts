@@ -1,6 +1,7 @@
 import { call as callOf, type Formula } from '../ir/formula.js';
 import type { Lowered, Named } from '../ir/model.js';
 import { planOfAction } from '../plan/query/specialize.js';
+import { misplacedInvariant } from '../vacuity/state-predicates.js';
 import { planTerm, type Step } from './code/actions.js';
 import { type Scope, Translator } from './code/formulas.js';
 import { compile } from './code/generate.js';
@@ -77,7 +78,7 @@ export class InPlaceProgram {
     });
   }
 
-  /** The invariants and the safety properties with these names. The parts for initial states are left out. */
+  /** The invariants and the safety properties with these names. A property's part for initial states counts only if it is all of it. */
   checks(names: readonly string[]): Checks {
     return this.#checks.getOrInsertComputed(names.join(), () => {
       const [invariants, properties] = [this.#lowered.invariants, this.#lowered.properties];
@@ -85,7 +86,10 @@ export class InPlaceProgram {
       if (!names.every((wanted) => [...invariants, ...properties].some(({ name }) => name === wanted)))
         giveUp('an unknown invariant');
       const parts = properties.filter(isNamed);
-      const always = [...bodiesOf(invariants.filter(isNamed)), ...parts.flatMap((part) => part.always)];
+      const inStates = parts.flatMap((part) =>
+        misplacedInvariant(part, this.#lowered) ? part.initial : part.always,
+      );
+      const always = [...bodiesOf(invariants.filter(isNamed)), ...inStates];
       const steps = parts
         .flatMap((part) => part.steps)
         .map(({ action, unchanged, span }): Formula => ({ op: 'or', items: [action, unchanged], span }));

@@ -86,7 +86,7 @@ export function checkSafety(matched: RunValidation, options: InvariantOptions): 
     if (problems === undefined) return { problems: [...first, ...unsupported], held: [], lacksProperties };
     const evaluated = [
       ...heldInvariants(invariants.map(({ name }) => name)),
-      ...properties.map((property) => heldProperty(property, validation, options)),
+      ...properties.map((property) => heldProperty(property, validation, evaluator, options)),
     ];
     const held = evaluated.filter(
       ({ name }) => problems.length === 0 || !evaluator.findings.failedNames.has(name),
@@ -103,13 +103,15 @@ export function checkSafety(matched: RunValidation, options: InvariantOptions): 
 function heldProperty(
   { name, initial: holds, remainder }: SpaceProperty,
   validation: RunValidation,
+  { findings }: SafetyEvaluator,
   options: SearchOptions,
 ): HeldCheck {
   const check = { kind: 'property', name } as const;
-  // The states before a checkpoint are gone.
-  const isWhole = validation.from === undefined && validation.archive === undefined;
-  if (remainder?.waiver !== 'initial-states-only' || holds === undefined || !isWhole)
-    return { ...check, remainder };
+  if (remainder?.waiver !== 'initial-states-only' || holds === undefined) return { ...check, remainder };
+  if (validation.archive !== undefined) return { ...check, remainder };
+  // The states before a checkpoint are gone, but it was evaluated wherever an invariant would have been.
+  if (validation.from !== undefined)
+    return findings.falseLater.has(name) ? { ...check, remainder } : { ...check, isPerRun: true };
   const { progress: _, ...run } = validation;
   const evaluator = new SafetyEvaluator([{ name, holds }], []);
   const [problem] = interruptible(options.expired, () => findProblems(run, evaluator, options, {}));

@@ -25,6 +25,8 @@ const noFailures: readonly Failure[] = [];
 export class Findings {
   /** The invariants and properties that have failed in some state or step. */
   readonly failedNames: Set<string> = new Set();
+  /** The properties that are state predicates, and have not held in some state. That is no failure after the first. */
+  readonly falseLater: Set<string> = new Set();
   lastError: Failure | undefined;
   /** Whether an action property has failed on a behaviour without an earlier failure. */
   hasStepFailures = false;
@@ -40,6 +42,7 @@ export class SafetyEvaluator {
   readonly #uses: { readonly invariants: boolean; readonly properties: boolean };
   readonly #initial: readonly Predicate<[number]>[];
   readonly #always: readonly Predicate<[number]>[];
+  readonly #statePredicates: readonly Predicate<[number]>[];
   readonly #steps: readonly Predicate<[number, number]>[];
   readonly #byState: (readonly Failure[] | undefined)[] = [];
 
@@ -52,6 +55,9 @@ export class SafetyEvaluator {
     this.#uses = { invariants: invariants.length > 0, properties: properties.length > 0 };
     this.monitored = properties.find(({ monitor }) => monitor !== undefined)?.name;
     this.#initial = properties.flatMap(({ name, initial: holds }) => (holds ? [{ name, holds }] : []));
+    this.#statePredicates = properties.flatMap(({ name, initial: holds, remainder }) =>
+      holds && remainder?.waiver === 'initial-states-only' ? [{ name, holds }] : [],
+    );
     this.#always = [
       ...invariants,
       ...properties.flatMap(({ name, always: holds }) => (holds ? [{ name, holds }] : [])),
@@ -72,7 +78,7 @@ export class SafetyEvaluator {
   }
 
   failuresIn(state: number): readonly Failure[] {
-    return (this.#byState[state] ??= this.#evaluate(this.#always, state));
+    return (this.#byState[state] ??= this.#evaluateIn(state));
   }
 
   failuresAtStart(state: number): readonly Failure[] {
@@ -123,23 +129,37 @@ export class SafetyEvaluator {
     return (space) => evaluatorIn(space, uses);
   }
 
+  #evaluateIn(state: number): readonly Failure[] {
+    const { falseLater } = this.findings;
+    for (const predicate of this.#statePredicates)
+      if (!falseLater.has(predicate.name) && failureOf(predicate, [state])) falseLater.add(predicate.name);
+    return this.#evaluate(this.#always, state);
+  }
+
   #evaluate<States extends readonly number[]>(
     predicates: readonly Predicate<States>[],
     ...states: States
   ): readonly Failure[] {
     const failures: Failure[] = [];
-    for (const { name, holds } of predicates) {
-      try {
-        if (!holds(...states)) failures.push({ name });
-      } catch (error) {
-        if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
-        const failure = { name, error: formatError(error) };
-        failures.push(failure);
-        this.findings.lastError = failure;
-      }
+    for (const predicate of predicates) {
+      const failure = failureOf(predicate, states);
+      if (failure !== undefined) failures.push(failure);
+      if (failure?.error !== undefined) this.findings.lastError = failure;
     }
     for (const { name } of failures) this.findings.failedNames.add(name);
     return failures.length === 0 ? noFailures : failures;
+  }
+}
+
+function failureOf<States extends readonly number[]>(
+  { name, holds }: Predicate<States>,
+  states: States,
+): Failure | undefined {
+  try {
+    return holds(...states) ? undefined : { name };
+  } catch (error) {
+    if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
+    return { name, error: formatError(error) };
   }
 }
 

@@ -199,7 +199,9 @@ export class BlockMatcher {
     if (this.#epoch.memoizes && this.#hasRecurred) return undefined;
     const checks = {
       invariants: this.#epoch.evaluator.names.filter(
-        (name) => !('event' in (from.restricted.get(violationOf(name).key) ?? [])),
+        (name) =>
+          !from.findings.falseLater.has(name) &&
+          !('event' in (from.restricted.get(violationOf(name).key) ?? [])),
       ),
       hasExcluded: from.hasExcluded,
       allowsEmptyObject: from.firstWildcard !== undefined,
