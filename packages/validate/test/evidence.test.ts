@@ -41,10 +41,12 @@ describe('a run without a step', () => {
     expect(await check({ run: [header, inside('a'), inside('a')] })).toBe('conforms');
   });
 
-  it('is allowed beside other runs, even in another shard', async () => {
+  it('is allowed beside other runs, but does not pass by being divided among shards', async () => {
     expect(await check({ idle, good })).toBe('conforms');
-    for (const index of [1, 2])
-      expect(await check({ idle, good }, { shard: { index, count: 2 } })).toMatch(/^conforms/);
+    const runs = { a: idle, b: idle, c: idle, d: idle };
+    const verdicts = [];
+    for (const index of [1, 2]) verdicts.push(await check(runs, { shard: { index, count: 2 } }));
+    expect(verdicts).toContainEqual(expect.stringMatching(/^could not tell/));
   });
 
   it('is listed for a partitioned log only if every instance is idle', async () => {

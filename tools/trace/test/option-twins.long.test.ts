@@ -182,7 +182,7 @@ const validation: readonly Twins[] = [
   ['runs --spec Dial.tla --shard {1|2}/2', 1, 'Reset'],
   ['{lap|early}.ndjson --spec Dial.tla --no-models', 1, 'Reset'],
   ['{lap|extra}.ndjson --spec Dial.tla', 2, 'sate'],
-  ['{up|high}.ndjson --spec Dial.tla --cfg Big.cfg --invariants', 1, 'Fits'],
+  ['{up|high}.ndjson --spec Dial.tla --cfg Big.cfg', 1, 'Fits'],
   ['{high|early}.ndjson --spec Dial.tla --cfg Big.cfg --no-invariants', 1, 'Reset'],
 ];
 
@@ -209,7 +209,7 @@ const history: readonly Twins[] = [
 const prove: readonly Twins[] = [
   // Each proof costs half a second, so the options share a row.
   [
-    'top/Dial.tla --library lib --cfg Big.cfg --constant Max=2 --rounds 1 --timeout 9999 --invariant Zero --spec {Still|Spec}',
+    'top/Dial.tla --library lib --cfg Big.cfg --constant Max=2 --rounds 1 --timeout 9999 --invariant Zero --allow no-steps --spec {Still|Spec}',
     1,
     'Zero is violated',
   ],

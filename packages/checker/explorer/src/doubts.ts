@@ -26,7 +26,12 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
     ...trueByForm(job),
     ...job.probes.filter((probe) => isConstantMapping(probe, job)).map((probe) => withoutWitness(probe, '')),
     ...(isExhaustive
-      ? [...missingWitnesses(job, results), ...unsoundReductions(job), ...randomChoice(job)]
+      ? [
+          ...missingWitnesses(job, results),
+          ...unsoundReductions(job),
+          ...randomChoice(job),
+          ...standstill(job, results),
+        ]
       : []),
     ...deadActions(job, search),
     ...((search.left ?? 0) === 0 ? actionsOutsideNext(job) : []),
@@ -149,6 +154,18 @@ export function unsoundReductions({ model: { lowered }, config, deadline }: Job)
       `they may differ in ${describeFormula(hidden)}, on which a check or a step depends; add ${lowered.variables[hidden.index]} to the view, or make sure that the difference cannot matter`,
     );
   return doubts;
+}
+
+/** A model that only lists states says so with its next-state relation. This one has steps, but takes none. */
+function standstill(job: Job, { search, logs }: PhaseResults): readonly Doubt[] {
+  const { depth, distinct, generated } = search;
+  if (depth !== 1 || (distinct > 1 && generated > distinct) || logs !== undefined) return [];
+  const { constraints, actionConstraints, view } = job.model.engine;
+  if (view !== undefined || job.options.until !== undefined) return [];
+  const isCutOff = constraints.length + actionConstraints.length > 0 && generated > distinct;
+  if (!isCutOff && deadActions(job, search).length === 0) return [];
+  const reason = `it takes no step${isCutOff ? ' within the constraints' : ''}, so only the initial states were checked`;
+  return [{ kind: 'search', name: 'the next-state relation', waiver: 'no-steps', reason }];
 }
 
 /** A simulation, like a random constant, samples on purpose. */

@@ -52,7 +52,7 @@ describe('the warning about an action that is never enabled', () => {
     const definitions = String.raw`Jump == x' = 9 /\ y' = y  Back == x = 9 /\ x' = 0 /\ y' = y
       Next == Jump \/ Back  Small == x < 5`;
     const { warnings } = await check(definitions, 'CONSTRAINT Small');
-    expect(warnings).toEqual([expect.stringContaining('action Back: it is never enabled under CONSTRAINT')]);
+    expect(warnings.at(-1)).toContain('action Back: it is never enabled under CONSTRAINT');
   });
 
   it.each([
@@ -62,7 +62,7 @@ describe('the warning about an action that is never enabled', () => {
     [String.raw`Next == x = 7 /\ x' = 0 /\ y' = 0  Other == Set(1)`, 'action Next'],
   ])('names the outermost unused action of %s', async (definitions, subject) => {
     const { warnings } = await check(`Set(n) == x' = n /\\ y' = y\n${definitions}`);
-    expect(warnings).toEqual([
+    expect(warnings.filter((text) => !text.startsWith('doubt no-steps'))).toEqual([
       expect.stringContaining(`warning never-enabled: ${subject}: it is never enabled`),
     ]);
   });

@@ -13,7 +13,7 @@ function check(body: string, options: CheckModelOptions = {}, cfg = ''): Promise
   const M = moduleText('M', `VARIABLE x\n${init}\n${body}`);
   const Inner = moduleText('Inner', raw`CONSTANT Max VARIABLE n Up == n < Max /\ n # 7 /\ n' = n + 1`);
   const spec = writeModel('M', { M, Inner }, `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${cfg}`);
-  return checkModel(spec, { conditions: true, ...options });
+  return checkModel(spec, { conditions: true, allow: ['no-steps'], ...options });
 }
 
 const listed = ({ conditions }: CheckResult): readonly string[] | undefined =>

@@ -177,7 +177,7 @@ function summarize(module: string, attempted: readonly TheoremResult[], conclusi
   const [violated] = conclusion.violated;
   if (violated !== undefined) return `${module}: the check of ${describeCheck(violated)} failed.`;
   const undecided = conclusion.unchecked.filter(({ status }) => status === 'undecided');
-  if (undecided.length > 0) return `${module}: ${uncheckedLines(undecided).join('; ')}`;
+  if (undecided.length > 0) return `${module}: ${uncheckedLines(undecided).join('\n')}`;
   const assumed = [...new Set(attempted.flatMap(({ assuming }) => assuming))].join(' and ');
   return `Proved ${counted(attempted.length, 'theorem')} of ${module}${assumed && `, assuming ${assumed}`}.`;
 }

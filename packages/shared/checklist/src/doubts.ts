@@ -31,7 +31,7 @@ export const doubts = {
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
   /** The PlusCal option `termination` asks for a check, but the cfg file lacks `PROPERTY Termination`. */
   'pluscal-option': 'the cfg file does not list the property that this option asks for',
-  /** The specification takes no step in any of the traces, or can take none. */
+  /** The specification takes no step in any of the traces, or none in its model. */
   'no-steps': 'the specification takes no step',
   /** The guard of an action contradicts itself or the types of the variables, so the proof says nothing about that action. */
   'impossible-action': 'no state satisfies its guard',
@@ -93,6 +93,7 @@ export type FrontEnd =
 /** The doubts that each kind of run can raise. `trace` includes `coverage`, and `equivalence` a user's transcription. */
 export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
   model: [
+    'no-steps',
     'no-states',
     'cannot-fail',
     'no-fair-behaviour',

@@ -13,7 +13,7 @@ const modelOf = ({ spec, cfg }: TraceReport): string => `${spec} ${cfg}`;
 
 /**
  * Judges emptiness per command. A run that takes no step, or has no commit or decision, keeps its doubt only if every run of
- * its specification is like that. Otherwise that is a line about scope, as it is in a shard, which cannot know.
+ * its specification is like that. Otherwise that is a line about scope. A shard has only its own runs to go by.
  */
 export function excuseIdleRuns(found: Findings): Findings {
   const active = found.executions.filter(
@@ -21,7 +21,7 @@ export function excuseIdleRuns(found: Findings): Findings {
   );
   const exercised = new Set(active.map(modelOf));
   const excuse = (report: TraceReport): TraceReport => {
-    if (!exercised.has(modelOf(report)) && !isPartial(found)) return report;
+    if (!exercised.has(modelOf(report))) return report;
     const unchecked = (report.unchecked ?? []).map((check): Unchecked => {
       const { kind, name, reason } = check;
       return isEmptiness(check) ? { kind, name, status: 'waived', reason } : check;

@@ -37,7 +37,7 @@ it.each(recorded<ProjectSample>('project.json'))(
     withScratch(async ({ dir }) => {
       unpack(files, dir);
       const addedLater = release === '661145b' ? ['LastVote', 'InductiveInv'] : [];
-      expect(await json('--project', dir, 'check')).toMatchObject({
+      expect(await json('--project', dir, 'conform')).toMatchObject({
         exitCode: 0,
         models: [{ verdict: 'conforms', ...compared }],
         unchecked: addedLater.map((name) => ({ kind: 'operator', name, waiver: 'not-in-module' })),

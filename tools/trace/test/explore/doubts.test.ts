@@ -24,6 +24,8 @@ ASpec == a = 0 /\ [][a' = (a + 1) % 3]_a
 /** In each model, `«fault¦twin»` marks where the faulty one differs from the correct one. */
 const models: readonly (readonly [DoubtName, string, string])[] = [
   ['no-states', 'P == x «>¦<» 5', 'CONSTRAINT P'],
+  ['no-steps', 'C == x < «1¦3»', 'CONSTRAINT C'],
+  ['no-steps', 'N == x «>¦<» 5 /\\ Next', 'INIT Init NEXT N CHECK_DEADLOCK FALSE'],
   ['cannot-fail', 'P == x <= «x¦2»', 'INVARIANT P'],
   ['no-fair-behaviour', 'P == <>(x = 2) C == x < «2¦3»', 'PROPERTY P CONSTRAINT C'],
   ['no-abstract-step', `${abstract}\nI == INSTANCE A WITH K <- 1, a <- «0¦x» P == I!ASpec`, 'PROPERTY P'],
@@ -43,7 +45,7 @@ async function run(
   { hasPage = true, allow = [] as DoubtName[] } = {},
 ) {
   const body = `${counter}\n${definitions}`;
-  const cfg = sections.includes('SPECIFICATION') ? sections : `SPECIFICATION Spec ${sections}`;
+  const cfg = /SPECIFICATION|INIT/.test(sections) ? sections : `SPECIFICATION Spec ${sections}`;
   const text = `---- MODULE M ----\nEXTENDS Naturals, Sequences, TLC\nVARIABLE x\n${body}\n====\n`;
   const dir = temporaryDir();
   writeFileSync(join(dir, 'M.tla'), text);
@@ -78,7 +80,9 @@ describe.each(models)('%s', (doubt, definitions, cfg) => {
 
 it('covers the doubts that need neither a log nor the translator', () => {
   const others = ['unmatched-records', 'no-translator', 'pluscal-option'];
-  expect([...models.map(([doubt]) => doubt), ...others].toSorted()).toEqual(raisedBy.model.toSorted());
+  expect([...new Set(models.map(([doubt]) => doubt)), ...others].toSorted()).toEqual(
+    raisedBy.model.toSorted(),
+  );
 });
 
 it.each([

@@ -49,7 +49,7 @@ describe('a cached result', () => {
     await withFolder(async (cache) => {
       await withProject(async (project) => {
         const check = (): Promise<Run> =>
-          synod(['--project', project, 'check', 'MCReplicatedLogBehind'], { env: { SYNOD_CACHE: cache } });
+          synod(['--project', project, 'conform', 'MCReplicatedLogBehind'], { env: { SYNOD_CACHE: cache } });
         expect((await check()).status).toBe(0);
         const file = join(project, 'traces/tlc/MCReplicatedLogBehind/states.txt.gz');
         const bytes = readFileSync(file);

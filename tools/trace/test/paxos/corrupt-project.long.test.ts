@@ -49,7 +49,7 @@ describe('a corrupt export gives a one-line error', () => {
   ])('%s', slow, async (_, corrupt, pattern) => {
     await withProject(async (project) => {
       corrupt(project);
-      expectOneLine(await synod(['--project', project, 'check', 'MCPaxosOne']), /MCPaxosOne/, pattern);
+      expectOneLine(await synod(['--project', project, 'conform', 'MCPaxosOne']), /MCPaxosOne/, pattern);
     });
   });
 
@@ -60,7 +60,7 @@ describe('a corrupt export gives a one-line error', () => {
         recursive: true,
       });
       expectOneLine(
-        await synod(['--project', project, 'check', 'MCPaxosTiny']),
+        await synod(['--project', project, 'conform', 'MCPaxosTiny']),
         /expected the export of MCPaxosTiny, but found the export of MCPaxosOne/,
       );
     });
@@ -125,7 +125,7 @@ describe('an invalid specification or model gives a one-line error', () => {
   ])('%s', slow, async (_, corrupt, pattern) => {
     await withProject(async (project) => {
       corrupt(project);
-      expectOneLine(await synod(['--project', project, 'check', 'MCPaxosOne']), pattern);
+      expectOneLine(await synod(['--project', project, 'conform', 'MCPaxosOne']), pattern);
     });
   });
 });

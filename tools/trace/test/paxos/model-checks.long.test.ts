@@ -41,7 +41,7 @@ it.each([
 });
 
 it.each([
-  ['MCPaxosOne', 'check'],
+  ['MCPaxosOne', 'conform'],
   ['MCConsensusLive', 'live'],
 ])('a denied waiver of %s makes %s inconclusive', async (model, command) => {
   const args = [command, '--deny', 'needs-search'];

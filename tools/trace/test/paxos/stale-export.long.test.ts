@@ -56,7 +56,7 @@ describe('a specification that has changed since its export', () => {
   ])('is reported %s', slow, async (_, from, to, detail) => {
     await withProject(async (project) => {
       edit(project, 'Paxos.tla', from, to);
-      const { status, stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
+      const { status, stderr } = await synod(['--project', project, 'conform', 'MCPaxosOne']);
       expect(status).toBe(2);
       expect(relativize(stderr, project)).toBe(`${prefix}${detail}${detail === '' ? ':' : ';'} ${advice}`);
     });
@@ -66,7 +66,7 @@ describe('a specification that has changed since its export', () => {
     await withProject(async (project) => {
       edit(project, ...guardEdit);
       edit(project, 'Paxos.tla', '/\\ m.bal > maxBal[a]\n', '/\\ m.bal # maxBal[a]\n');
-      const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
+      const { stderr } = await synod(['--project', project, 'conform', 'MCPaxosOne']);
       expect(relativize(stderr, project)).toBe(
         `${prefix}: Phase1b has "m.bal # maxBal[a]" (line 83) where the transcription has "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:13), among other differences; ${advice}`,
       );
@@ -76,7 +76,7 @@ describe('a specification that has changed since its export', () => {
   it('is reported by file name if the file is not a transcribed module', slow, async () => {
     await withProject(async (project) => {
       edit(project, 'MCPaxosOne.cfg', 'INVARIANTS TypeOK Inv', 'INVARIANTS TypeOK');
-      const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
+      const { stderr } = await synod(['--project', project, 'conform', 'MCPaxosOne']);
       expect(relativize(stderr, project)).toBe(
         `synod: MCPaxosOne: specs/MCPaxosOne.cfg: has changed since MCPaxosOne was exported: ${advice}`,
       );

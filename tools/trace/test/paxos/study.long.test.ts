@@ -24,5 +24,5 @@ it.runIf(hasTlc)('exports a TLA+-only model with TLC, by name and by file', asyn
   const spec = join(project, 'specs/study/MCLight.tla');
   const [exitCode] = await runInProject(project, 'export', '--spec', spec, '--out', join(project, 'out'));
   expect(exitCode).toBe(0);
-  expect((await runInProject(project, 'check'))[0]).toBe(0);
+  expect((await runInProject(project, 'conform'))[0]).toBe(0);
 });

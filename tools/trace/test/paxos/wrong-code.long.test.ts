@@ -107,7 +107,7 @@ describe('a classic bug', () => {
 
   it('the lowest vote is shown as a proposal that only the code makes', slow, async () => {
     const { stdout } = await synodWith(edit('paxos/Phase2a', 'm.mbal >= mm.mbal', 'm.mbal <= mm.mbal'), [
-      'check',
+      'conform',
       'MCPaxosSampled',
     ]);
     expect(stdout).toMatch(
@@ -130,7 +130,7 @@ describe('a difference that no model confirms', () => {
 
   it('is inconclusive if its waiver is denied', slow, async () => {
     const { status, stdout } = await synodWith(change, [
-      'check',
+      'conform',
       'MCPaxosOne',
       '--deny',
       'different-formula',
@@ -172,7 +172,7 @@ it('an edited module is compared as a formula, although its export is stale', sl
   await withProject(async (project) => {
     const file = join(project, 'specs/Paxos.tla');
     writeFileSync(file, readFileSync(file, 'utf8').replace('m.mbal >= mm.mbal', 'm.mbal <= mm.mbal'));
-    const { status, stdout } = await synod(['--project', project, 'check', 'MCPaxosOne']);
+    const { status, stdout } = await synod(['--project', project, 'conform', 'MCPaxosOne']);
     expect(status).toBe(2);
     expect(stdout).toMatch(/^Paxos!Phase2a is not the same .*\n.*Phase2a\.ts:21 .*\n.*m\.mbal <= mm\.mbal\n/);
   });
