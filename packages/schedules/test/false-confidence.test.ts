@@ -100,7 +100,7 @@ const payments =
     async function pay() {
       if (isPaid) return;
       isPaid = isFixed;
-      await Promise.all([check(++charges), pause('charge')]);
+      await Promise.allSettled([check(++charges), pause('charge')]);
       isPaid = true;
     }
     return Promise.all(['a', 'b'].map((name) => spawn(name, () => pay().catch(() => 500))));

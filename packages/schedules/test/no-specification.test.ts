@@ -20,7 +20,7 @@ const withdrawals =
   };
 
 it('passes a scenario that logs nothing', async () => {
-  expect(await assertSchedules(({ pause }) => ['read', 'write'].map(pause))).toMatchObject({
+  expect(await assertSchedules(({ pause }) => Promise.all(['read', 'write'].map(pause)))).toMatchObject({
     mode: 'exhaustive',
     unchecked: [],
   });

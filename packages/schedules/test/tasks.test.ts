@@ -47,7 +47,7 @@ it.each<[string, ScheduleScenario]>([
 it.each<[string, ScheduleScenario]>([
   ['allSettled', ({ spawn }) => Promise.allSettled([spawn('a', fail)])],
   ['assert.rejects', ({ spawn }) => assert.rejects(spawn('a', fail))],
-  ['Promise.any', ({ spawn }) => Promise.any([spawn('a', fail), spawn('b', String)])],
+  ['Promise.any', ({ spawn }) => Promise.any([spawn('a', fail), spawn('b', fail)]).catch(String)],
   [
     'a handler beside a lost race',
     ({ spawn }) => {
@@ -95,6 +95,13 @@ const together: ScheduleScenario = ({ spawn }) => Promise.all([spawn('a', String
 
 it.each<[DoubtName, ScheduleScenario]>([
   ['unawaited-tasks', (context) => void together(context)],
+  ['unawaited-tasks', ({ spawn }) => Promise.race([spawn('a', String), spawn('b', String)])],
+  ['unawaited-tasks', ({ pause }) => ['a', 'b'].forEach((name) => void pause(name))],
+  ['unawaited-tasks', ({ perform, choose }) => void perform('query', () => 0).then(() => choose([1, 2]))],
+  [
+    'unawaited-tasks',
+    ({ spawn, pause }) => Promise.all([spawn('a', () => void pause('db')), spawn('b', String)]),
+  ],
   ['no-concurrency', async () => undefined],
   ['no-concurrency', ({ spawn }) => spawn('a', String).then(() => spawn('b', String))],
 ])('%s is inconclusive, unless it is allowed (%#)', async (doubt, scenario) => {
@@ -105,6 +112,25 @@ it.each<[DoubtName, ScheduleScenario]>([
   expect(remarksOf(await assertSchedules(scenario, { allow }))).toEqual(allow);
   expect(remarksOf(await assertSchedules(together))).toEqual([]);
   expect(remarksOf(await assertSchedules(together, { allow }))).toEqual(['unused-allowance']);
+});
+
+it('doubts pending I/O beside a background loop, but not that of the loop', async () => {
+  const beside =
+    (isAwaited: boolean): ScheduleScenario =>
+    ({ pause }) => {
+      setInterval(() => void pause('heartbeat'), 100);
+      const write = pause('write');
+      return Promise.all([pause('read'), isAwaited && write]);
+    };
+  expect(await outcome(assertSchedules(beside(true)))).toBe('passed');
+  expect(await outcome(assertSchedules(beside(false)))).toMatch(/^inconclusive.*unawaited-tasks/s);
+});
+
+it('fails a scenario that returns false', async () => {
+  const returning = (result: boolean) =>
+    outcome(assertSchedules((context) => Promise.resolve(together(context)).then(() => result)));
+  expect(await returning(false)).toMatch(/^diverges.*returned false/s);
+  expect(await returning(true)).toBe('passed');
 });
 
 it('explains the hang of a task that is awaited before its partner is spawned', async () => {

@@ -77,7 +77,7 @@ it.each<[string, ScheduleScenario, RegExp]>([
   ['an empty choice', ({ choose }) => choose([]), /^inconclusive: .*non-empty/s],
 ])('judges %s, in the first schedule and in a later one', async (_, scenario, expected) => {
   expect(await outcome(check(scenario))).toMatch(expected);
-  expect(await outcome(check((context) => context.choose([false, true]) && scenario(context)))).toMatch(
+  expect(await outcome(check((context) => context.choose([undefined, true]) && scenario(context)))).toMatch(
     expected,
   );
 });

@@ -49,6 +49,8 @@ export class Run {
   /** How many choices the steps with each label have made. */
   readonly #choices = new Map<string | undefined, number>();
   #overlaps = 0;
+  /** The number of tasks, and the threads of the I/O, that were pending when the scenario ended. */
+  #left: { readonly tasks: number; readonly threads: readonly Job[] } = { tasks: 0, threads: [] };
 
   private constructor(setup: Setup, plan: Plan) {
     const { bounds } = setup;
@@ -80,7 +82,10 @@ export class Run {
     const stopObserving = observer?.observe(sandbox);
     Sandbox.active = sandbox;
     try {
-      tasks.startScenario(() => scenario(this.#context()));
+      tasks.startScenario(
+        () => scenario(this.#context()),
+        () => (this.#left = { tasks: tasks.liveCount, threads: sandbox.loop.io.map(({ thread }) => thread) }),
+      );
       // A caller may use an object before the microtasks of its constructor have run.
       this.#offerOverlap();
       yield;
@@ -110,6 +115,13 @@ export class Run {
     // After real work has escaped, the I/O has run already, or may never end.
     const completesIo = doubts.escape === undefined || doubts.isNondeterministic === true;
     await turns.drive(bounds.maxTurns + maxDrainTurns + 4, this.#remainingTurns(completesIo));
+  }
+
+  /** Whether the scenario ended before work that it could have awaited. It cannot await a loop that never ends. */
+  get hasEndedEarly(): boolean {
+    const { timers, io } = this.sandbox.loop;
+    const isEndless = (thread: Job): boolean => [...timers, ...io].some((job) => job.thread === thread);
+    return this.#left.tasks > 0 || !this.#left.threads.every(isEndless);
   }
 
   get isCutShort(): boolean {

@@ -18,8 +18,6 @@ export class Tasks {
   isOver = false;
   /** The task that first threw each error. */
   readonly throwers: Map<unknown, string> = new Map();
-  /** Whether the scenario ended before some task. */
-  hasEndedEarly = false;
   /** What to call when a task ends, by the promise that `spawn` returned. A reaction would count as handling its error. */
   readonly #live = new Map<unknown, Listener[]>();
   #count = 0;
@@ -50,9 +48,11 @@ export class Tasks {
     this.errors.push({ title: thrower === undefined ? title : `${thrower} failed`, cause });
   }
 
-  startScenario(scenario: () => unknown): void {
+  startScenario(scenario: () => unknown, onEnd: () => void): void {
     const onError = (cause: unknown): void => this.fail('the scenario failed', cause);
-    void this.#track(scenarioLabel, scenario, () => (this.hasEndedEarly = this.#live.size > 0), onError);
+    const onResult = (result: unknown): void =>
+      result === false ? onError(new Error('it returned false')) : onEnd();
+    void this.#track(scenarioLabel, scenario, onResult, onError);
   }
 
   /** If nobody handles a rejection of the result, Node reports it, and that fails the run. */

@@ -32,8 +32,8 @@ export class Search {
   hasDecided = false;
   /** Whether the tasks of every schedule ran one after another. */
   isSerial = true;
-  /** Whether the scenario has always ended before some of its tasks. */
-  endsEarly = true;
+  /** Whether the scenario has ever ended before its tasks or its I/O. */
+  endsEarly = false;
   failure: Failure | undefined;
   /** Why the search is incomplete, with the schedule that shows it. */
   undecided: { readonly reason: string; readonly run?: Run } | undefined;
@@ -151,7 +151,7 @@ export class Search {
     this.review.add(run);
     this.hasDecided ||= decisions.length > 0;
     this.isSerial &&= sandbox.tasks.wereSerial;
-    this.endsEarly &&= sandbox.tasks.hasEndedEarly;
+    this.endsEarly ||= run.hasEndedEarly;
     this.hasLogged ||= events.some((event) => event.parsed.action !== this.setup.idle?.parsed.action);
     const report = this.validator.check(events);
     this.failure = this.#judge(run, report);

@@ -76,8 +76,8 @@ export const doubts = {
    * task. A `TypeError`, `ReferenceError` or `RangeError` is a violation, unless this is allowed.
    */
   'caught-failure': 'it was caught or dropped. If it is expected, catch it inside the task',
-  /** A scenario without a specification ends before its tasks do, so an assertion at its end runs too early. */
-  'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
+  /** A scenario without a specification can end before a task or its I/O, so an assertion at its end runs too early. */
+  'unawaited-tasks': 'the scenario ends before its tasks or their I/O. Await them before the last assertion',
   /** The tasks ran one after another, or a scenario without a specification has only one schedule. */
   'no-concurrency':
     'the scenario has only one schedule. Start callers with spawn(), and mock I/O with pause()',
