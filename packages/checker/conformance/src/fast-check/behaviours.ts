@@ -6,6 +6,7 @@ import {
 } from '@synod/model-testing/drive/internal';
 import type { AnyVocabulary, Model, SpaceStep, StateSpace, Vocabulary } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
+import { spaceName } from '@synod/trace-validation/internal';
 import * as fc from 'fast-check';
 import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';
@@ -68,7 +69,7 @@ class BehaviourArbitrary<V extends Vocabulary> extends fc.Arbitrary<ModelBehavio
     const bounds = { minLength: this.#minLength, length };
     const walk = randomWalk(this.#space, (bound) => random.nextInt(0, bound - 1), bounds);
     if (walk === undefined) {
-      const message = `no behaviour of ${this.#space.name} has ${this.#minLength} steps; reduce minLength`;
+      const message = `no behaviour of ${spaceName(this.#space)} has ${this.#minLength} steps; reduce minLength`;
       throw new InputError('length', message);
     }
     return this.#value(walk);
