@@ -52,10 +52,9 @@ describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
     ['INVARIANT', 'n > 0', 'n >= 0'],
     ['PROPERTY', '[](n < 3)', '[](n < 4)'],
     ['PROPERTY', "[][n' > n]_n", "[][n' # n + 2]_n"],
-    // An equivalence leaves nested formulas to the model checker.
-    ...(name === 'assertEquivalent'
-      ? []
-      : [['PROPERTY', '[](n = 2 => [](n > 1))', '[](n = 2 => [](n < 4))']]),
+    ['PROPERTY', '[](n = 2 => [](n > 1))', '[](n = 2 => [](n < 4))'],
+    ['PROPERTY', 'n = 0 => [](n > 0)', 'n = 1 => [](n > 0)'],
+    ['PROPERTY', '[](n = 2 => ([](n > 1) /\\ <>(n = 9)))', '[](n = 2 => ([](n < 4) /\\ <>(n = 9)))'],
   ])('fails on %s %s, and passes %s', async (section, faulty, correct) => {
     expect(await check(withP(faulty), `${section} P`)).toMatch(/^diverges.*\bP\b/s);
     expect(await check(withP(correct), `${section} P`)).toBe('passed');

@@ -86,6 +86,7 @@ export {
   type Signature,
 } from './operators/table.js';
 export { type ExplainGuards, type Guards, guardsOf, type StatePart } from './space/guards.js';
+export { engineProperties } from './space/properties.js';
 export { matchesQuery } from './space/query.js';
 export type {
   ActionSignature,

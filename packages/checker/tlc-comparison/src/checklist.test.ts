@@ -44,7 +44,7 @@ const check = (
 
 describe('the checks that a model supplies', () => {
   it('all pass for a correct model', async () => {
-    const definitions = "ASSUME 1 < 2\nSmall == n <= 3\nGrows == [][n' > n]_n";
+    const definitions = "ASSUME 1 < 2\nSmall == n <= 3\nGrows == [][n' > n]_n /\\ [](n = 1 => [](n > 0))";
     const operators = { Small: { formals: {}, value: (_: unknown, { n }: { n: number }) => n <= 3 } };
     const file = write(definitions, `INVARIANT Small PROPERTY Grows ${noDeadlock}`);
     expect(await checkTranscription({ ...Count, operators }, file)).toMatchObject({
@@ -70,6 +70,7 @@ describe('the checks that a model supplies', () => {
   it.each([
     ['an invariant that the transcription lacks', 'P == n < 3', 'INVARIANT P', 'invariant'],
     ['a safety property', "P == [][n' < 3]_n", 'PROPERTY P', 'property'],
+    ['a nested safety property', 'P == [](n = 1 => [](n < 3))', 'PROPERTY P', 'property'],
     [
       'an invariant, just beyond a constraint',
       `${bound}P == n < 2`,

@@ -5,6 +5,7 @@ import { misplacedInvariant, type Policy } from '@synod/compiler/internal';
 import { engineAssumptions, modelChecklist, type OpenedModule } from '@synod/state-space/internal';
 import type { Verdict } from './compare-with-tlc.js';
 import type { Divergence } from './divergence.js';
+import { monitorProperties } from './sides/cfg-violations.js';
 import type { CompiledResult, EvaluatedChecks, InstanceCheck } from './sides/result.js';
 import type { TlcExport } from './sides/tlc-export.js';
 import { deadlockFreedom } from './violation-names.js';
@@ -47,15 +48,19 @@ export function evaluateChecks(
 ): EvaluatedResult {
   const assumptions = engineAssumptions(engine, spec);
   const result = explore();
+  const { violations, decided } = monitorProperties(engine, lowered, result);
   const statePredicates = lowered.properties.filter((property) => misplacedInvariant(property, lowered));
   const evaluated = {
     assumptions,
     invariants: names(engine.invariants),
     properties: names(engine.properties),
-    temporal: [...names(lowered.unchecked), ...(engine.queueProperties ?? [])],
+    temporal: [
+      ...names(lowered.unchecked).filter((name) => !decided.includes(name)),
+      ...(engine.queueProperties ?? []),
+    ],
     statePredicates: names(statePredicates).filter((name) => result.falseSomewhere?.includes(name) ?? true),
   };
-  return { ...result, evaluated };
+  return { ...result, broken: [...result.broken, ...violations], evaluated };
 }
 
 const wholeBehaviours = 'applies to whole behaviours, but only steps are compared';
@@ -163,7 +168,7 @@ function decideTemporal(
 ): void {
   if (tlc === undefined && !waivesLiveness) checklist.leaveUndecided(check, wholeBehaviours);
   else if (tlc?.verifiedProperties === undefined)
-    checklist.remark(check, 'needs-search', `${wholeBehaviours} ("synod explore" checks it)`);
+    checklist.remark(check, 'needs-search', `${wholeBehaviours} ("synod check" checks it)`);
   else if (tlc.verifiedProperties.includes(check.name))
     checklist.pass(check, { unit: 'states', count: tlc.graph.size });
   else checklist.leaveUndecided(check, `${wholeBehaviours}, and TLC did not check it for this export`);

@@ -1,10 +1,18 @@
 // Violations of the cfg file's checks in the state graph of a compiled specification.
-import type { Engine } from '@synod/compiler';
+import type { Engine, Lowered } from '@synod/compiler';
 import { forEachSuccessor } from '@synod/compiler/internal';
-import type { Label, Paths } from '@synod/spec';
-import { namedValues, type StepGraph, stateValues } from '@synod/state-space/internal';
+import type { Label, Paths, StateGraph } from '@synod/spec';
+import {
+  engineProperties,
+  namedValues,
+  Obligations,
+  type SpaceProperty,
+  type StepGraph,
+  stateValues,
+} from '@synod/state-space/internal';
 import { type InvariantDivergence, type Path, type PropertyDivergence, pathTo } from '../divergence.js';
-import { deadlockFreedom } from '../violation-names.js';
+import { deadlockFreedom, violatedName } from '../violation-names.js';
+import type { CompiledResult } from './result.js';
 
 type Violation = InvariantDivergence | PropertyDivergence;
 
@@ -67,6 +75,67 @@ export function violationsBeyondConstraints(
     });
   }
   return [...found.values()];
+}
+
+/** Checks the safety properties that depend on earlier states, such as `[](P => []Q)`. `decided` omits those with liveness. */
+export function monitorProperties(
+  engine: Engine,
+  lowered: Lowered,
+  { graph, expanded, broken }: CompiledResult,
+): { readonly violations: readonly PropertyDivergence[]; readonly decided: readonly string[] } {
+  const encoded: Int32Array[] = [];
+  const encode = (state: number): Int32Array => {
+    engine.encode(graph.values(state));
+    return engine.successor.slice(0, engine.width);
+  };
+  const open = new Set(expanded < graph.size ? [] : lowered.unchecked.map(({ name }) => name));
+  for (const violation of broken) open.delete(violatedName(violation));
+  const words = (state: number): Int32Array => (encoded[state] ??= encode(state));
+  const properties = (open.size === 0 ? [] : engineProperties(engine, lowered, words)).filter(({ name }) =>
+    open.has(name),
+  );
+  return {
+    violations: properties.flatMap((property) => monitoredViolation(property, graph) ?? []),
+    decided: properties.filter(({ monitor }) => monitor?.isComplete).map(({ name }) => name),
+  };
+}
+
+/** Searches the product of the graph and the property's monitor, breadth first. */
+function monitoredViolation(
+  { name, monitor }: SpaceProperty,
+  graph: StateGraph,
+): PropertyDivergence | undefined {
+  if (monitor === undefined) return undefined;
+  type Node = { readonly state: number; readonly memory: Obligations; readonly via?: readonly [Node, Label] };
+  const pathOf = (end: Node): Path => {
+    const steps: Path['steps'][number][] = [];
+    let node = end;
+    for (; node.via !== undefined; node = node.via[0])
+      steps.push({ label: node.via[1], state: stateValues(graph, node.state) });
+    return { initial: stateValues(graph, node.state), steps: steps.toReversed() };
+  };
+  const queue = Array.from(graph.initial, (state): Node => ({ state, memory: monitor.start(state) }));
+  const seen = new Map<string, Obligations[]>();
+  for (const node of queue) {
+    const { state, memory, via } = node;
+    if (memory === Obligations.violated) {
+      const last = via && { label: via[1], target: stateValues(graph, state) };
+      return { type: 'property', property: name, path: pathOf(via?.[0] ?? node), ...last, count: 1 };
+    }
+    for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
+      const to = graph.targets[step] as number;
+      const next = to === state ? memory : monitor.next(memory, state, to);
+      const known = seen.getOrInsertComputed(`${to} ${next.hash}`, () => []);
+      if (known.some((other) => other.equals(next))) continue;
+      known.push(next);
+      queue.push({
+        state: to,
+        memory: next,
+        via: [node, graph.labels[graph.stepLabels[step] as number] as Label],
+      });
+    }
+  }
+  return undefined;
 }
 
 export function propertyViolations(
