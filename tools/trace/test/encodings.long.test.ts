@@ -38,7 +38,14 @@ const plain: Readonly<Record<string, string>> = {
 const explore = ['explore', 'M.tla'];
 const validate = (...args: string[]): string[] => ['validate', '--spec', 'M.tla', ...args];
 const mapped = validate('--map', 'app.map.json', 'app.log');
-const history = (file: string): string[] => ['history', '--object', 'register', file];
+const history = (file: string): string[] => [
+  'history',
+  '--object',
+  'register',
+  '--allow',
+  'no-responses',
+  file,
+];
 
 function run(
   args: readonly string[],

@@ -13,7 +13,7 @@ function check(body: string, options: CheckModelOptions = {}, cfg = ''): Promise
   const M = moduleText('M', `VARIABLE x\n${init}\n${body}`);
   const Inner = moduleText('Inner', raw`CONSTANT Max VARIABLE n Up == n < Max /\ n # 7 /\ n' = n + 1`);
   const spec = writeModel('M', { M, Inner }, `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${cfg}`);
-  return checkModel(spec, { conditions: true, allow: ['no-steps'], ...options });
+  return checkModel(spec, { conditions: true, ...options });
 }
 
 const listed = ({ conditions }: CheckResult): readonly string[] | undefined =>
@@ -89,7 +89,7 @@ it.each([
     [],
   ],
 ])('lists %s', async (_, body, expected) => {
-  const result = await check(body);
+  const result = await check(body, { allow: ['no-steps'] });
   expect(listed(result)).toEqual(expected);
   expect(result).toMatchObject({ verdict: 'holds', conditions: { undecided: 0 } });
 });

@@ -84,10 +84,10 @@ export function observeModel(
         falsyStates.add(next);
       }
     }
-    const sample = samples.get(f) ?? [];
+    // A hard search rejects thousands of steps first, and only an accepted one shows that the result matters.
+    const sample = samples.getOrInsert(`${next === undefined} ${f}`, []);
     if (result !== undefined && sample.length < maxStepsPerOperation)
       sample.push({ state, f, args, result, next });
-    samples.set(f, sample);
     return next;
   };
   let compared: ReadonlySet<string> | undefined;

@@ -58,7 +58,13 @@ export function validateRaftTraces(root: string, files: Files): Promise<RaftSamp
     unpack(files, dir);
     const results: Record<string, object> = {};
     for (const name of Object.keys(files)) {
-      const { exitCode, stdout } = await runCommand(root, ['validate', join(dir, name), '--json']);
+      const { exitCode, stdout } = await runCommand(root, [
+        'validate',
+        join(dir, name),
+        '--allow',
+        'nothing-to-check',
+        '--json',
+      ]);
       const [{ events, matched, divergence }] = JSON.parse(stdout).executions;
       results[name] = { exitCode, events, matched, rule: divergence?.rule?.name };
     }

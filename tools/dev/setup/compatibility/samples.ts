@@ -13,7 +13,7 @@ export function synod(root: string, ...args: string[]): string {
   return execFileSync(process.execPath, [executable(root), ...args], { encoding: 'utf8' });
 }
 
-/** A directory for `--project` with one model, and what `synod check` compared in it. */
+/** A directory for `--project` with one model, and what `synod conform` compared in it. */
 export interface ProjectSample {
   readonly files: Files;
   readonly compared: { readonly states: number; readonly steps: number; readonly operators: object };
@@ -32,7 +32,7 @@ export function writeProjectSample(root: string): Promise<ProjectSample> {
     writeFileSync(join(dir, 'specs/models.json'), JSON.stringify({ models }));
     const files = pack(dir);
     const [{ states, steps, operators }] = JSON.parse(
-      synod(root, '--project', dir, 'check', '--json'),
+      synod(root, '--project', dir, 'conform', '--json'),
     ).models;
     return { files, compared: { states, steps, operators } };
   });

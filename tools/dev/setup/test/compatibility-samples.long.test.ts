@@ -62,7 +62,7 @@ describe.each(recorded<Record<string, ScheduleSample>>('schedules.json'))(
           writeFileSync(file, sample.text);
           const moves = partialReplays[`${release} ${name}`] ?? sample.applied;
           expect(await json('simulate', ...(sample.isLog ? ['--log'] : []), '--replay', file)).toMatchObject({
-            exitCode: 0,
+            exitCode: moves === sample.applied ? 0 : 2,
             moves,
             reproduced: moves === sample.applied,
           });

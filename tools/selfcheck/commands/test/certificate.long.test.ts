@@ -48,8 +48,6 @@ describe('npm run selfcheck -- certificate', () => {
       expect(stdout).toMatch(
         /^MCPaxosTiny: 3,921 states, matches the certificate\nnot checked: invariant TypeOK, .*\n$/,
       );
-      const denied = await selfcheck(['--project', project, 'certificate', 'MCPaxosTiny', '--deny', 'all']);
-      expect([denied.status, denied.stderr]).toEqual([2, expect.stringContaining('not allow needs-search')]);
 
       const change = { package: 'paxos', file: 'Phase2b.js', from: 'm.bal >= at(', to: 'm.bal > at(' };
       const other = await synodWith(
@@ -96,7 +94,7 @@ it.skipIf(!hasTlc)('certificate --write, --tlc and --deny', { timeout: 240_000 }
   withProject(async (project) => {
     const run = (...flags: readonly string[]) =>
       selfcheck(['--project', project, 'certificate', 'MCConsensus', ...flags]);
-    expect(await run('--write', '--deny', 'vacuous')).toMatchObject({ status: 0 });
+    expect(await run('--write', '--deny', 'suspicious')).toMatchObject({ status: 0 });
 
     edit(join(project, 'traces/tlc/MCConsensus/certificate.json'), /("digest": ?")\w{8}/, '$1deadbeef');
     expect(await run('--tlc')).toMatchObject({ status: 1, stdout: expect.stringContaining('TLC found') });

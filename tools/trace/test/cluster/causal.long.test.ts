@@ -114,7 +114,10 @@ describe('real nodes', () => {
     const options = ['--together', '--engine', engine];
     const causal = await validate(nodes.traces(), ...options);
     expect(causal).toMatchObject({ status: 1, stdout: expect.stringContaining('not allow Phase2a') });
-    expect(await validate(nodes.traces('clock'), ...options)).toMatchObject({ status: 0 });
+    expect(await validate(nodes.traces('clock'), ...options)).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('order-dependent'),
+    });
   });
 
   it.each([

@@ -86,7 +86,7 @@ it.each<[string, readonly string[], object, object?]>([
     [...bundled, '--cfg', 'WithoutS.cfg'],
     { spec: 'ObservedPaxosMembers', constants: { Slot: [1, 2] } },
   ],
-  ['a cfg file with S', [...bundled, '--cfg', 'WithS.cfg', '--deny', 'all'], { constants: { S: 2 } }],
+  ['a cfg file with S', [...bundled, '--cfg', 'WithS.cfg'], { constants: { S: 2 } }],
   ['a cfg file without S', [...bundled, '--cfg', 'WithoutS.cfg'], { spec: 'MCObservedPaxos' }],
   ['a module that extends the model', mine, {}],
   ['the kit', [], { constants: { Acceptor: ['a1', 'a2', 'a3'], FirstBallot: 0 } }],

@@ -119,26 +119,25 @@ describe('a classic bug', () => {
 describe('a difference that no model confirms', () => {
   const change = edit('paxos/Phase2a', 'm.mbal >= 0', 'm.mbal >= 0 && m.mbal !== 1000');
 
-  it('is listed with both lines beside a pass, even if all waivers are denied', slow, async () => {
-    const { status, stdout } = await synodWith(change, ['conform', 'MCPaxosOne', '--deny', 'all']);
+  it('is listed with both lines beside a pass, if it is allowed', slow, async () => {
+    const { status, stdout } = await synodWith(change, [
+      'conform',
+      'MCPaxosOne',
+      '--allow',
+      'different-formula',
+    ]);
     expect(status).toBe(0);
     expect(stdout).toContain(
-      `not checked: the formula at ${change.place}: not shown to equal specs/Paxos.tla:`,
+      `allowed different-formula: the formula at ${change.place}: not shown to equal specs/Paxos.tla:`,
     );
     expect(stdout).toContain('For other states and constants, it is not shown to match the TLA+.');
   });
 
-  it('is inconclusive if its waiver is denied', slow, async () => {
-    const { status, stdout } = await synodWith(change, [
-      'conform',
-      'MCPaxosOne',
-      '--deny',
-      'different-formula',
-      '--json',
-    ]);
+  it('is a doubt', slow, async () => {
+    const { status, stdout } = await synodWith(change, ['conform', 'MCPaxosOne', '--json']);
     expect(status).toBe(2);
     expect(JSON.parse(stdout)).toMatchObject({
-      unchecked: [{ deniedWaiver: 'different-formula' }],
+      unchecked: [{ waiver: 'different-formula' }],
       models: [{ verdict: 'conforms' }],
     });
   });
@@ -157,14 +156,9 @@ it('code that only throws diverges, at the call and the state', slow, async () =
   );
 });
 
-it('a harmless edit passes with the waiver denied', slow, async () => {
+it('a harmless edit passes', slow, async () => {
   const change = edit('paxos/Phase2b', '!(m.bal >= at(s.maxBal, a))', 'm.bal < at(s.maxBal, a)');
-  const { status, stdout } = await synodWith(change, [
-    'conform',
-    'MCPaxosOne',
-    '--deny',
-    'different-formula',
-  ]);
+  const { status, stdout } = await synodWith(change, ['conform', 'MCPaxosOne']);
   expect(status, stdout).toBe(0);
 });
 

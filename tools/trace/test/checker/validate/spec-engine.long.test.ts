@@ -55,8 +55,7 @@ const validateArgs =
     file('trace.ndjson'),
     '--engine',
     'spec',
-    '--spec',
-    file('Queue.tla'),
+    ...(extraArgs.includes('--spec') ? [] : ['--spec', file('Queue.tla')]),
     ...extraArgs,
   ];
 
