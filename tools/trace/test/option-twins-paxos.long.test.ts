@@ -1,5 +1,4 @@
 // The twins of option-twins.long.test.ts for the commands that check only the bundled specifications.
-import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
 import type { Input } from '@synod/roles';
@@ -9,7 +8,7 @@ import { expect, it, vi } from 'vitest';
 import { simulateCommand } from '../src/paxos/simulate/handler.js';
 import type { SimulateOptions } from '../src/paxos/simulate/options.js';
 import { exitCodeOf } from '../src/terminal/conclusion.js';
-import { synod, withProject } from './synod.js';
+import { synod } from './synod.js';
 
 const withoutVote = (input: Input): Input =>
   input.type === 'message' && input.message.type === '1b'
@@ -35,7 +34,7 @@ it('synod simulate --learning, --mapping, --shard and --deny', async () => {
     learning: 'set',
     mapping: true,
     shard: { index: 1, count: 2 },
-    deny: ['vacuous'],
+    deny: ['suspicious'],
     color: false,
     workers: 1,
     save,
@@ -45,17 +44,11 @@ it('synod simulate --learning, --mapping, --shard and --deny', async () => {
   expect([await run(productionProtocol), await run(faulty)]).toEqual([0, 1]);
 });
 
-function edit(file: string, from: string | RegExp, to: string): void {
-  writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
-}
-
-it('synod live --deny', () =>
-  withProject(async (project) => {
-    const run = () => synod(['--project', project, 'live', 'MCConsensusLive', '--deny', 'needs-search']);
-    expect(await run()).toMatchObject({ status: 0 });
-    edit(join(project, 'specs/MCConsensusLive.cfg'), /$/, '\nINVARIANT Inv');
-    expect(await run()).toMatchObject({
-      status: 2,
-      stderr: expect.stringContaining('not allow needs-search'),
-    });
-  }));
+it('synod live --allow and --deny', async () => {
+  const run = (...flags: string[]) => synod(['live', 'MCConsensusLive', '--deny', 'suspicious', ...flags]);
+  expect(await run()).toMatchObject({ status: 0 });
+  expect(await run('--allow', 'no-states')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('unused-allowance'),
+  });
+});

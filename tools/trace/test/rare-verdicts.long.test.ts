@@ -24,13 +24,13 @@ Spec == Init /\ [][Next]_n`;
 it.each([
   ['n', 0],
   ['0', 2],
-])('a refinement with the mapping %s exits with %i if vacuous passes are denied', async (mapping, status) => {
+])('a refinement with the mapping %s exits with %i', async (mapping, status) => {
   const run = directoryWith({
     'High.tla': tla('High', counter),
     'Low.tla': tla('Low', `${counter}\nH == INSTANCE High WITH n <- ${mapping}\nRefines == H!Spec`),
     'Low.cfg': 'SPECIFICATION Spec PROPERTY Refines CHECK_DEADLOCK FALSE',
   });
-  const result = await run('explore Low.tla --deny vacuous');
+  const result = await run('explore Low.tla');
   expect(result.status, result.stdout).toBe(status);
 });
 

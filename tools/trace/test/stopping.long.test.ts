@@ -10,15 +10,15 @@ const { dir, write } = createFixture();
 
 /** The arguments that follow a trace of one step, which causes a warning once it has been read. */
 function following(guard = 'TRUE'): readonly string[] {
-  const definitions = ['Init == x = 0', `Next == x' = 1 /\\ ${guard}`, 'IsZero == x = 0'];
+  const definitions = ['Init == x = 0', `Next == x' = 1 /\\ ${guard}`];
   write('M.tla', ['---- MODULE M ----', 'EXTENDS Integers', 'VARIABLE x', ...definitions, '====']);
-  write('M.cfg', ['INIT Init NEXT Next INVARIANT IsZero']);
+  write('M.cfg', ['INIT Init NEXT Next']);
   const trace = write('run.ndjson', ['{"trace":1,"spec":"M"}', '{"state":{"x":1}}']);
   return ['validate', trace, '--spec', 'M.tla', '--follow'];
 }
 
-function start(args: readonly string[]) {
-  const env = { ...process.env, ...baseEnv, INIT_CWD: dir };
+function start(args: readonly string[], more: NodeJS.ProcessEnv = {}) {
+  const env = { ...process.env, ...baseEnv, ...more, INIT_CWD: dir };
   const child = spawn(process.execPath, args, { cwd: dir, env });
   onTestFinished(() => void child.kill('SIGHUP'));
   const ended = Promise.all([once(child, 'close'), text(child.stdout)]);
@@ -68,7 +68,16 @@ it('a later Ctrl-C ends an endless evaluation', async () => {
 });
 
 it.each(['SIGINT', 'SIGTERM'] as const)("a clone's launcher forwards %s", async (signal) => {
-  const { child, ended } = start([join(root, 'tools/dev/setup/run.cjs'), 'synod', ...following()]);
-  child.stderr.on('data', (data) => String(data).includes('IsZero') && !child.killed && child.kill(signal));
+  const preload = write('listening.cjs', [
+    `if (require('node:worker_threads').isMainThread && process.argv[2] === 'validate')
+      process.on('newListener', (name) => name === '${signal}' && setImmediate(console.error, 'listening'));`,
+  ]);
+  const { child, ended } = start([join(root, 'tools/dev/setup/run.cjs'), 'synod', ...following()], {
+    NODE_OPTIONS: `--require ${JSON.stringify(join(dir, preload))}`,
+  });
+  child.stderr.on(
+    'data',
+    (data) => String(data).includes('listening') && !child.killed && child.kill(signal),
+  );
   expect(await ended).toEqual({ end: 0, stdout: expect.stringContaining('conforms') });
 });

@@ -17,7 +17,15 @@ const rejected: Readonly<Record<string, unknown>> = {
 
 /** The result of `synod explore`, with the field names of TLC's outcome. */
 async function resultFor(name: string, { generated }: Outcome): Promise<object> {
-  const args = ['explore', `${moduleOf(name)}.tla`, '--cfg', `${name}.cfg`, '--json'];
+  const args = [
+    'explore',
+    `${moduleOf(name)}.tla`,
+    '--cfg',
+    `${name}.cfg`,
+    '--json',
+    '--allow',
+    'random-choice',
+  ];
   const { status, stdout, stderr } = await synod(args, { cwd: dir });
   if (status === 2) return { status, refusal: stderr };
   const report = JSON.parse(stdout);

@@ -5,9 +5,21 @@ import { expectOneLine, synod } from '../synod.js';
 const cwd = join(import.meta.dirname, '../cases/deadlock-and-edit-loop');
 
 it.each([
-  [['explore', 'Cart.tla', '--json'], 1, '"disabledActions"'],
+  [['explore', 'Cart.tla', '--cfg', 'Cart.cfg', '--json'], 1, '"disabledActions"'],
   [
-    ['explore', 'Cart.tla', '--no-deadlock', '--invariant', 'Safe', '--invariant', 'cart = {}'],
+    [
+      'explore',
+      'Cart.tla',
+      '--cfg',
+      'Cart.cfg',
+      '--allow',
+      'no-steps',
+      '--no-deadlock',
+      '--invariant',
+      'Safe',
+      '--invariant',
+      'cart = {}',
+    ],
     0,
     'invariants Safe, cart = {}',
   ],
@@ -20,7 +32,7 @@ it.each([
 });
 
 it.each([
-  ['check Cart', 'synod check Cart.tla'],
+  ['check Cart', 'did you mean Cart.tla'],
   ['live Cart', 'synod check Cart.tla'],
   ['simulate Cart.tla', 'synod check Cart.tla --simulate'],
   ['Cart.tla', 'synod check Cart.tla'],
@@ -30,21 +42,19 @@ it.each([
   ['explore Cart.tla --json=true', 'without a value'],
   ['explore Cart.tla --coverage 1', 'takes no value'],
   ['explore Cart.tla --workers auto', 'omit the option'],
-  ['explore Cart.tla --strict', 'synod validate'],
+  ['explore Cart.tla --together', 'synod validate'],
   ['explore Cart.tla --until cart = {}', 'in quotes'],
-  ['explore Cart.tla --engine tlc --invariant cart={}', 'only a name'],
+  ['explore Cart.tla --cfg Cart.cfg --engine tlc --invariant cart={}', 'only a name'],
   ['explore Cart.tla --watch --json', 'remove one'],
-  ['explore Cart.cfg', 'did you mean Cart.tla'],
   ['explore Crat.tla', 'did you mean Cart.tla'],
-  ['explore Cart.cfg Cart.tla', '--cfg Cart.cfg'],
   ['explore --spec Cart.tla', 'without --spec'],
   ['types Cart.tla', '--spec Cart.tla'],
   ['validate Cart.tla --spec run.ndjson', 'swap Cart.tla and run.ndjson'],
   ['explore Cart.tla -simulate num=9', '--walks'],
   ['explore Cart.tla Max=5', 'CONSTANT Max = 5'],
-  ['explore Cart.tla --invariant Safe,Safe', 'repeat --invariant'],
+  ['explore Cart.tla --cfg Cart.cfg --invariant Safe,Safe', 'repeat --invariant'],
   ['explore Cart.tla --until cart={pen}', 'single quotes'],
-  ['validate run.ndjson --spec Cart.tla --invariants Safe', 'remove Safe'],
+  ['validate run.ndjson --spec Cart.tla --shrink Safe', 'remove Safe'],
   ['validate run.ndjson --spec Cart.tla --model Cart.cfg', '--cfg Cart.cfg'],
   ['history run.ndjson --spec Cart.tla', 'synod check'],
   [

@@ -43,10 +43,10 @@ it.each([
 it.each([
   ['MCPaxosOne', 'conform'],
   ['MCConsensusLive', 'live'],
-])('a denied waiver of %s makes %s inconclusive', async (model, command) => {
-  const args = [command, '--deny', 'needs-search'];
+])('an allowance that %s does not need can be denied in %s', async (model, command) => {
+  const args = [command, '--allow', 'no-states', '--deny', 'suspicious'];
   const { status, stderr } = await runEdited(model, 'Planted == TRUE', 'POSTCONDITION Planted', args);
-  expect([status, stderr]).toEqual([2, expect.stringContaining('--deny does not allow needs-search')]);
+  expect([status, stderr]).toEqual([2, expect.stringContaining('--deny does not allow unused-allowance')]);
 });
 
 it('check rejects an invariant that the transcription lacks', async () => {

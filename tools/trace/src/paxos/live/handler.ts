@@ -1,4 +1,4 @@
-import { Checklist, type Conclusion, type RemarkOptions } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type RemarkOptions, settle } from '@synod/checklist/internal';
 import {
   checkLivenessModel,
   chooseLivenessModels,
@@ -40,7 +40,7 @@ export async function liveCommand(
   for (const model of models) results.push(await check(project, model, tlc));
   const checklist = new Checklist();
   for (const result of results) checklist.include(result.conclusion, result.model.entry.name);
-  const conclusion = checklist.conclude(options);
+  const conclusion = settle(checklist.conclude(), options);
   console.log(
     options.json === true ? liveJson(results, conclusion) : liveText(results, colours(options.color)),
   );
