@@ -43,6 +43,5 @@ export function constraintsOf({ checks, exportedUnder }: ExtendedSpace): string 
 export function listExcludedSteps(checklist: Checklist, space: StateSpace): void {
   const constraints = constraintsOf(space);
   if (constraints === '') return;
-  const check = { kind: 'transitions', name: `the steps beyond ${constraints}` } as const;
-  checklist.remark(check, 'excluded');
+  checklist.remark({ kind: 'transitions', name: `the steps beyond ${constraints}` }, 'excluded');
 }

@@ -20,8 +20,7 @@ export function listImportedTheorems(checklist: Checklist, { theory }: Source): 
       names.length > maxNamedTheorems
         ? `${names.length} theorems`
         : `theorem${names.length > 1 ? 's' : ''} ${names.join(', ')}`;
-    const check = { kind: 'theorem', name: `the ${which} of ${module}` } as const;
-    checklist.remark(check, 'other-module');
+    checklist.remark({ kind: 'theorem', name: `the ${which} of ${module}` }, 'other-module');
   }
 }
 

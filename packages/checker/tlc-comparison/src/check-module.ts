@@ -22,7 +22,6 @@ export async function checkModule(
   const checklist = exploredChecklist(opened.spec, compiled, tlc);
   decideComparison(checklist, { states: graph.size, invariants: [], refinements: [], divergences });
   const transcription = { kind: 'comparison', name: 'the TypeScript code' } as const;
-  checklist.add(transcription);
   checklist.remark(transcription, 'no-transcription');
   return {
     conclusion: checklist.conclude(),

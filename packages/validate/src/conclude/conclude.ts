@@ -17,9 +17,7 @@ export function concludeReports(
   }
   const othersCount = shard === undefined ? 0 : shard.total - shard.selected;
   if (othersCount > 0) {
-    const check = { kind: 'trace', name: 'the other files' } as const;
-    checklist.add(check);
-    checklist.remark(check, 'other-shards');
+    checklist.remark({ kind: 'trace', name: 'the other files' }, 'other-shards');
   }
   for (const { file, reason } of skipped) {
     const check = { kind: 'trace', name: file } as const;

@@ -17,9 +17,7 @@ export function uncheckedProperties(
   const { constants, actions, silentAcceptors, unlisted, reports } = history.run;
   const checklist = new Checklist();
   const list = (name: string, waiver: Remark, reason?: string): void => {
-    const check = { kind: 'comparison', name } as const;
-    checklist.add(check);
-    checklist.remark(check, waiver, reason);
+    checklist.remark({ kind: 'comparison', name }, waiver, reason);
   };
   const lacks = (action: Action): boolean => !actions.has(action);
   if (lacks('Decide')) list('the decisions', 'nothing-to-check', 'no Decide lines');

@@ -78,8 +78,11 @@ export function checklistFor({ modules, root, config, assumptions }: ModelChecks
   if (config === undefined) return checklist;
   if (root !== undefined) checklist.addUnchecked(findIgnoredInput(modules, root, config));
   for (const [name, assignment] of Object.entries(config.overridden ?? {})) {
-    const check = { kind: 'cfg', name: `the original value of ${name}` } as const;
-    checklist.remark(check, 'option', `overridden by --constant ${assignment}`);
+    checklist.remark(
+      { kind: 'cfg', name: `the original value of ${name}` },
+      'option',
+      `overridden by --constant ${assignment}`,
+    );
   }
   for (const section of Object.keys(policy) as ConfigSection[]) {
     const treatment = policy[section];

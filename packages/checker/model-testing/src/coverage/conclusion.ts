@@ -34,8 +34,7 @@ export function addTraceCheck(
   else if (verdict === 'conforms') checklist.pass(check, { unit: 'events', count: events });
   else checklist.leaveUndecided(check, reason ?? 'inconclusive');
   if (exact) return;
-  const transitions = { kind: 'transitions', name: `the transitions of ${check.name}` } as const;
-  checklist.remark(transitions, 'lower-bound');
+  checklist.remark({ kind: 'transitions', name: `the transitions of ${check.name}` }, 'lower-bound');
 }
 
 /**

@@ -104,9 +104,11 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
   const warnings = new Set<string>();
   const checklist = new Checklist();
   if (unbounded !== undefined) {
-    const check = { kind: 'transitions', name: 'the coverage of states and transitions' } as const;
-    checklist.add(check);
-    checklist.remark(check, 'unbounded', undefinedMeasureReason(unbounded));
+    checklist.remark(
+      { kind: 'transitions', name: 'the coverage of states and transitions' },
+      'unbounded',
+      undefinedMeasureReason(unbounded),
+    );
   }
   let listedSpace: StateSpace | undefined;
   let paths: Paths | undefined;

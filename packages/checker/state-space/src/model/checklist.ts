@@ -47,9 +47,7 @@ export function modelChecklist(
   }
   listUnnamedSteps(checklist, { checks });
   if (checks?.config === undefined) {
-    const check = { kind: 'cfg', name: 'the assumptions, invariants and properties' } as const;
-    checklist.add(check);
-    checklist.remark(check, 'no-module');
+    checklist.remark({ kind: 'cfg', name: 'the assumptions, invariants and properties' }, 'no-module');
   }
   return checklist;
 }

@@ -38,11 +38,16 @@ export function listDroppedGuards(
   const advice = remedy === undefined ? 'Make that a parameter of the action' : `Pass ${inBothForms(remedy)}`;
   for (const guard of used) {
     if (guard.names.length > 0) {
-      const check = { kind: 'transitions', name: `the guard ${guardText(guard)}` } as const;
-      checklist.remark(check, 'dropped-parameter', `the event ${[...losses].join(', ')}. ${advice}`);
+      checklist.remark(
+        { kind: 'transitions', name: `the guard ${guardText(guard)}` },
+        'dropped-parameter',
+        `the event ${[...losses].join(', ')}. ${advice}`,
+      );
     } else if (logged === undefined) {
-      const check = { kind: 'transitions', name: `the values outside ${guardText(guard)}` } as const;
-      checklist.remark(check, 'outside-range');
+      checklist.remark(
+        { kind: 'transitions', name: `the values outside ${guardText(guard)}` },
+        'outside-range',
+      );
     }
   }
 }

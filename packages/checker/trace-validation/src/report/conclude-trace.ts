@@ -86,9 +86,11 @@ export function concludeTrace(
   recordTrace(checklist, match);
   const isMatched = match.verdict === 'conforms';
   if (isMatched && uncompared !== undefined) {
-    const check = { kind: 'comparison', name: 'the skipped or uncompared parts of the trace' } as const;
-    checklist.add(check);
-    checklist.remark(check, 'skipped-lines', uncompared);
+    checklist.remark(
+      { kind: 'comparison', name: 'the skipped or uncompared parts of the trace' },
+      'skipped-lines',
+      uncompared,
+    );
   }
   if (isMatched && reordered !== undefined) {
     const place = reordered.line === undefined ? '' : ` (${reordered.file}:${reordered.line})`;
@@ -96,7 +98,6 @@ export function concludeTrace(
       kind: 'comparison',
       name: `the order of the events within a millisecond${place}`,
     } as const;
-    checklist.add(check);
     checklist.remark(check, 'coarse-times');
   }
   if (isMatched && actions !== undefined) listDroppedGuards(checklist, space ?? {}, 'any', actions);
@@ -136,7 +137,6 @@ export function concludeTrace(
 
 function recordDoubts(checklist: Checklist, doubts: readonly Doubt[]): void {
   for (const { name, waiver, reason } of doubts) {
-    checklist.add({ kind: 'comparison', name });
     checklist.remark({ kind: 'comparison', name }, waiver, reason);
   }
 }

@@ -23,9 +23,11 @@ export function uncheckedProperties({
     } else checklist.leaveUndecided(check, 'this version of Synod does not know the class: use a later one');
   }
   if (omitted !== undefined) {
-    const check = { kind: 'property', name: 'the end of the traces' } as const;
-    checklist.add(check);
-    checklist.remark(check, 'after-prefix', `the files of ${omitted.members.join(', ')} end early ${where}`);
+    checklist.remark(
+      { kind: 'property', name: 'the end of the traces' },
+      'after-prefix',
+      `the files of ${omitted.members.join(', ')} end early ${where}`,
+    );
   }
   return checklist.conclude().unchecked;
 }

@@ -120,9 +120,7 @@ function concludeRows(
     );
   }
   if (shard !== undefined && shard.selected < shard.total) {
-    const others = { kind: 'search', name: 'the other files' } as const;
-    checklist.add(others);
-    checklist.remark(others, 'other-shards');
+    checklist.remark({ kind: 'search', name: 'the other files' }, 'other-shards');
   }
   return checklist.conclude({ isInterrupted });
 }

@@ -27,7 +27,6 @@ export function concludeRuns(
       kind: 'trace',
       name: 'the other seeds',
     } as const;
-    checklist.add(others);
     checklist.remark(others, 'other-shards');
   }
   return checklist.conclude();
