@@ -63,13 +63,14 @@ describe('smoke test of each command', () => {
   }
 
   // The slowest models are in check.long.test.ts.
-  it('synod check: the committed models conform, and it reports what was compared', slow, async () => {
+  it('synod conform: the committed models conform, and it reports what was compared', slow, async () => {
     await expectChecked('others');
   });
 
   it('covers every command', () => {
     const testedSeparately = [
       'check',
+      'conform',
       'cluster',
       'ledger',
       'node',

@@ -40,8 +40,7 @@ Spec == Init /\ [][Next]_<<a, b>>
 Ordered == b => a
 Never == ~b
 THEOREM Right == Spec => []Ordered
-THEOREM Wrong == Spec => []Never
-THEOREM Partly == Spec => []Ordered /\ <>a`,
+THEOREM Wrong == Spec => []Never`,
   ),
   // `Mutex` holds, but is not inductive.
   'Lock.tla': tla(
@@ -89,8 +88,12 @@ describe('synod prove', slow, () => {
   });
 
   it('--deny', async () => {
-    expectRun(await run('prove Pair.tla --theorem Right --deny liveness'), 0, '1 theorem proved');
-    expectRun(await run('prove Pair.tla --theorem Partly --deny liveness'), 2, 'not allow liveness');
+    expectRun(await run('prove Pair.tla --theorem Right --deny suspicious'), 0, '1 theorem proved');
+    expectRun(
+      await run('prove Pair.tla --theorem Right --allow no-steps --deny suspicious'),
+      2,
+      'not allow unused-allowance',
+    );
   });
 
   it('--infer', async () => {
@@ -107,7 +110,7 @@ it('synod validate --models', slow, async () => {
 
 it('synod history --timeout', slow, async () => {
   const history = 'history --object list.js --max-configurations 999999999 --timeout';
-  expectRun(await run(`${history} 9999 one.json`), 0, 'linearizable');
+  expectRun(await run(`${history} 9999 one.json --allow no-responses`), 0, 'no violation');
   expectRun(await run(`${history} 0.001 endless.json`), 2, 'timed out');
 });
 

@@ -61,13 +61,14 @@ describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
   });
 
   // A trace that crosses a constraint is inconclusive.
-  it.skipIf(name === 'toCover').each([
+  it.each([
     ['CONSTRAINT Bound INVARIANT', 'n < 2', 'n < 2', 'n < 3'],
     ['ACTION_CONSTRAINT Bound PROPERTY', "n' > 0", "[][n' > 0]_n", "[][n' # n + 2]_n"],
   ])('checks the step just beyond the bound: %s', async (sections, bound, faulty, correct) => {
     const bounded = (formula: string) => check(`${withP(formula)}\nBound == ${bound}`, `${sections} P`);
-    expect(await bounded(faulty)).toMatch(/^diverges.*\bP\b/s);
-    expect(await bounded(correct)).toBe('passed');
+    const isTrace = name === 'toCover';
+    expect(await bounded(faulty)).toMatch(isTrace ? /^beyond-model/ : /^diverges.*\bP\b/s);
+    expect(await bounded(correct)).toMatch(isTrace ? /^beyond-model/ : /^passed$/);
   });
 
   it('does not pass an invariant that it cannot evaluate', async () => {

@@ -23,7 +23,7 @@ ${body}`,
 
 const firstLine = 13;
 
-/** The waivers at each line of a body. One module holds many cases, because the solver takes long to start. */
+/** The remarks at each line of a body. One module holds many cases, because the solver takes long to start. */
 function waiversByLine(
   { unchecked = [] }: ProofResult,
   lines: readonly string[],

@@ -46,6 +46,17 @@ export interface TlcChoice extends OwnCfg {
   readonly fitted?: ReturnType<typeof fitToTlc>;
 }
 
+async function openTypeScript(
+  { host, options }: ValidationContext,
+  module: string,
+  base?: ModelEntry,
+): Promise<Target> {
+  const project = await host.openProject();
+  // These imports are late, because they load every TypeScript specification.
+  const { openModel, typeScriptTarget } = await import('@synod/models/internal');
+  return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
+}
+
 /** Returns a function that opens the target on a trace's route. Opened targets are shared between traces. */
 export function createTargetOpener(context: ValidationContext): (trace: Trace) => Promise<EngineChoice> {
   const { options, host } = context;
@@ -56,12 +67,6 @@ export function createTargetOpener(context: ValidationContext): (trace: Trace) =
     targets.getOrInsertComputed(name, open);
   const openGraph = (model: string): Promise<Model> =>
     graphs.getOrInsertComputed(model, async () => openBundled(await host.openProject(), model, host));
-  const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
-    const project = await host.openProject();
-    // These imports are late, because they load every TypeScript specification.
-    const { openModel, typeScriptTarget } = await import('@synod/models/internal');
-    return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
-  };
   const openBundledModel = async (
     { entry, engine, hasGraph }: Extract<Route, { readonly type: 'bundled' }>,
     trace: Trace,
@@ -76,7 +81,7 @@ export function createTargetOpener(context: ValidationContext): (trace: Trace) =
     }
     if (engine === 'graph') return { engine, target: await openGraph(name) };
     if (engine === 'model')
-      return { engine, target: await once(`model ${name}`, () => openTypeScript(module, entry)) };
+      return { engine, target: await once(`model ${name}`, () => openTypeScript(context, module, entry)) };
     const target = await once(`spec ${name}`, () => compileBundled(context, project, entry));
     return { engine, target: withDisplayName(target, engine) };
   };
@@ -98,7 +103,7 @@ export function createTargetOpener(context: ValidationContext): (trace: Trace) =
       case 'unbounded': {
         const { module } = route;
         if (module !== 'Raft')
-          return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
+          return { engine: 'model', target: await once(module, () => openTypeScript(context, module)) };
         const { raftTarget } = await import('@synod/models/internal');
         const target = await once(module, async () => raftTarget(await host.openProject()));
         return { engine: 'spec', target: withDisplayName(target, 'spec') };

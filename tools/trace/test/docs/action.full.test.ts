@@ -67,12 +67,10 @@ describe('the traces and models inputs', () => {
     ]);
   });
 
-  it('passes models and traces to one command, and none that could be taken for a bundled model', () => {
+  it('passes models and traces to one command', () => {
     const inputs = { models: 'm/Flag.tla\n MCVoting', traces: 't/*.json', together: 'true' };
     const { output } = run(files, inputs, 'echo "$@"');
-    expect(output).toMatch(
-      /^check .* --together .* --models=m\/Flag.tla --models=MCVoting -- t\/\*.json\n$/,
-    );
+    expect(output).toMatch(/^check .* --together --models=m\/Flag.tla --models=MCVoting -- t\/\*.json\n$/);
   });
 
   it('uses no other action, which a repository may have to pin', () => {
@@ -144,12 +142,8 @@ NeverNegative == n >= 0
   it('does not fail the traces of the replicated log', () => {
     const synod = `'${process.execPath}' '${main}'`;
     const record = `${synod} simulate --log --seeds 1 --workers 1 --record runs >&2`;
-    const outcome = run(
-      { 'runs/.keep': '' },
-      { traces: 'runs/*.ndjson' },
-      `${record} && exec ${synod} "$@"`,
-    );
-    expect(outcome).toMatchObject({ status: 0, output: expect.stringContaining('not checked') });
+    const outcome = run({ 'runs/.keep': '' }, { traces: 'runs/*.ndjson' }, `${record} && exec ${synod} "$@"`);
+    expect(outcome).toMatchObject({ status: 0, output: expect.stringMatching(/window .* conforms/) });
   });
 
   it('is accepted by the engine for the segments of a store', () => {

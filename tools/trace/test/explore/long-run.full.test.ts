@@ -211,8 +211,9 @@ it('saves a counterexample to a pipe', () => {
 
 describe('the supervisor', () => {
   const send = (message: object) => `fs.writeSync(4, ${JSON.stringify(`${JSON.stringify(message)}\n`)});`;
-  const script = (code: string) =>
-    join(write({ 'child.cjs': `const fs = require('fs');\n${code}` }), 'child.cjs');
+  const script = (code: string) => ({
+    entry: join(write({ 'child.cjs': `const fs = require('fs');\n${code}` }), 'child.cjs'),
+  });
   const captureStderr = () => {
     const spy = vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
     onTestFinished(() => spy.mockRestore());

@@ -57,7 +57,7 @@ const promise = (b: number): object => ({ action: 'Phase1b', params: { a: 'a1', 
 const log = ndjson([logHeader, prepare(1), promise(1)]);
 const wrongLog = ndjson([logHeader, prepare(1), promise(2)]);
 const twoLeaders = linesOf('observed-raft/ElectionSafety.ndjson');
-const raft = textOf(twoLeaders.slice(0, -1));
+const raft = textOf(linesOf('observed-raft/CommitNeverDecreases.ndjson').slice(0, -1));
 const paxos = textOf(linesOf('paxos.ndjson'));
 
 it.each([
@@ -211,7 +211,10 @@ describe('each file of a directory has a report or is skipped', slow, () => {
   it.each([false, true])("with notes beside a monitor's trace (together: %s)", async (together) => {
     const dir = dirname(file(log));
     const skippedFiles = [{ file: file('ReplicatedLog', 'notes.txt', dir) }];
-    expect(await validateTraces([dir], { together })).toMatchObject({ verdict: 'conforms', skippedFiles });
+    expect(await validateTraces([dir], { together })).toMatchObject({
+      verdict: 'could not tell',
+      skippedFiles,
+    });
   });
 });
 
