@@ -50,7 +50,12 @@ describe.skipIf(browsers[0].path === undefined)('a run of the Paxos kit', () => 
     await press(page, 'a votes for "v0"');
     await expectText(page, 'line 6 of 667');
     expect(await textsOf(page, '.chosen')).toEqual([]);
-    await expectText(await show(command, { 'good.ndjson': trace(rounds(0, 1)) }), 'line 7 of 7');
+    await expectText(
+      await show(command, {
+        'good.ndjson': trace([...rounds(0, 1), ...each('Decide', ['a'], { slot: 0, value: 'v0' })]),
+      }),
+      'line 8 of 8',
+    );
   });
 
   it('keeps the cited lines of more than 100,000 events', async () => {

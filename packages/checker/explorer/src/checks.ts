@@ -16,6 +16,7 @@ import {
   isPureLiveness,
   terminationOption,
 } from '@synod/compiler/internal';
+import { mayAbandonLog } from './abandoned-log.js';
 import { conditionsResult } from './conditions.js';
 import { doubtsAbout } from './doubts.js';
 import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
@@ -85,7 +86,7 @@ export function decideChecks(
   if (violation?.kind === 'unmatched') {
     checklist.add(theLog);
     checklist.fail(theLog);
-  } else if (violation === undefined) listUnmatchedRecords(checklist, results);
+  } else if (violation === undefined) listUnmatchedRecords(checklist, job, results);
   const isInterrupted = results.outcome.type === 'cancelled' && job.options.signal?.aborted === true;
   const doubts = doubtsAbout(job, results);
   const decide = (check: ListedCheck): Outcome => {
@@ -135,10 +136,16 @@ export function unmatchedRecord(
 }
 
 /** Lists a log that is empty, or whose unmatched record is allowed or could not be found. */
-function listUnmatchedRecords(checklist: Checklist, { logs, outcome, search }: PhaseResults): void {
-  if (logs === undefined) return;
-  const { matched, total } = logs.records;
+function listUnmatchedRecords(checklist: Checklist, job: Job, { logs, outcome, search }: PhaseResults): void {
   const remark = (reason: string): void => checklist.remark(theLog, 'unmatched-records', reason);
+  if (logs === undefined) {
+    if ((outcome.type === 'complete' || outcome.type === 'walked') && mayAbandonLog(job))
+      remark(
+        'no cursor shows how much of it is consumed: index it as in Log[l], or add a check that fails if records remain',
+      );
+    return;
+  }
+  const { matched, total } = logs.records;
   if (total === 0) remark('it has no records: check its file, and any filter on it');
   else if (logs.mismatch !== undefined) {
     const { log, index, file, line } = logs.mismatch.record;

@@ -21,8 +21,8 @@ export const doubts = {
   /** An action or the initial predicate uses an operator such as `RandomElement`, so an exhaustive search saw only one of its outcomes. */
   'random-choice': 'only one outcome of a random choice was tried',
   /**
-   * The log of a trace specification is empty. If no behaviour consumes a log that has records, that is a violation,
-   * which the same name allows.
+   * The log of a trace specification is empty, or nothing shows that it is consumed. If a record matches no step, that is
+   * a violation, which the same name allows.
    */
   'unmatched-records': 'the log was not matched',
   /** The cfg file assigns a name that the module lacks, or one whose uses are all inside an `INSTANCE`. */

@@ -118,6 +118,21 @@ S == x = 1 /\ [][x <= Len(Log) /\ Log[x].n = x - 1 /\ x' = x + 1]_x`;
 });
 
 it.each([
+  [[0, 1, 7], '', 2],
+  [[0, 1, 7], 'INVARIANT Consumed', 1],
+  [[0, 1, 2], 'INVARIANT Consumed', 0],
+])('the log %j, read without a cursor and with "%s", has the exit code %i', async (values, cfg, status) => {
+  const file = join(temporaryDir(), 'log.ndjson');
+  writeFileSync(file, values.map((n) => `{"n":${n}}\n`).join(''));
+  const definitions = raw`J == INSTANCE Json
+Step == x # <<>> /\ Head(x).n = 3 - Len(x) /\ x' = Tail(x)
+S == x = J!ndJsonDeserialize(${JSON.stringify(file)}) /\ [][Step]_x
+Consumed == x = <<>> \/ ENABLED Step`;
+  const result = await run(definitions, `SPECIFICATION S CHECK_DEADLOCK FALSE ${cfg}`, { hasPage: false });
+  expect(result.status).toBe(status);
+});
+
+it.each([
   [[0, 1, 2], {}, 'holds'],
   [[0, 1, 7], {}, 'inconclusive'],
   [[0, 1, 2], { durationMs: 60_000 }, 'holds'],
