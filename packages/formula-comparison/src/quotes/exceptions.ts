@@ -45,7 +45,8 @@ export const exceptions: readonly Exception[] = [
   {
     type: 'none',
     definitions: ['Paxos!Induction', 'MultiPaxos!Induction'],
-    reason: "a temporal theorem; `synod check` compares the value of InductiveInv with TLC's in every state",
+    reason:
+      "a temporal theorem; `synod conform` compares the value of InductiveInv with TLC's in every state",
   },
   {
     type: 'none',

@@ -18,7 +18,7 @@ export interface WindowComparison {
   readonly soleGuards: ReadonlySet<string>;
 }
 
-/** The state graph of ReplicatedLog's TypeScript transcription, which `synod check` compares with TLC's graph. */
+/** The state graph of ReplicatedLog's TypeScript transcription, which `synod conform` compares with TLC's graph. */
 export function graphOf({ constants, ballots, slots, commands }: ModelBounds): StateGraph {
   const names = (items: readonly string[]) => set(items.map((name) => modelValue(name)));
   const system = instantiate(ReplicatedLog, {

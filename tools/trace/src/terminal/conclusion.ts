@@ -13,7 +13,8 @@ export function finishCheck(conclusion: Conclusion): number {
   const doubts = new Set(open.flatMap(({ waiver }) => waiver ?? [])).difference(denied);
   if (conclusion.verdict !== 'inconclusive') return exitCodeOf(conclusion);
   if (denied.size > 0) console.error(`synod: inconclusive: --deny does not allow ${[...denied].join(', ')}`);
-  if (doubts.size > 0)
+  // An allowance is no remedy while something else is undecided.
+  if (doubts.size > 0 && open.every(({ waiver, kind }) => waiver !== undefined || kind === 'trace'))
     console.error(
       `synod: inconclusive: remove the cause, or accept it with --allow ${[...doubts].join(',')}`,
     );

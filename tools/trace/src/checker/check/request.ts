@@ -48,10 +48,8 @@ export function requestOf(command: Command, options: CheckOptions): CheckRequest
     engine = 'synod',
     models = command.name() === 'validate' ? false : undefined,
   } = options;
-  const [forModels, traceFlags] = [
-    givenFlags(command, headings.models),
-    givenFlags(command, headings.traces),
-  ];
+  const forModels = givenFlags(command, headings.models);
+  const traceFlags = givenFlags(command, headings.traces);
   const forTraces = [...traceFlags, ...(engine === 'synod' || engine === 'tlc' ? [] : ['--engine'])];
   const notForRows = [...forModels, ...forTraces].find((flag) => alone.has(flag));
   const common = {
