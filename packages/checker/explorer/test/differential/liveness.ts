@@ -6,7 +6,13 @@ import { writeModel } from '../write-model.js';
 export async function holdsInSynod(generated: LivenessSpec): Promise<boolean> {
   const { root, texts, cfg } = livenessModel([generated]);
   // TLC passes a property that holds vacuously.
-  const allow = ['no-fair-behaviour', 'initial-states-only', 'cannot-fail', 'no-abstract-step'] as const;
+  const allow = [
+    'no-steps',
+    'no-fair-behaviour',
+    'initial-states-only',
+    'cannot-fail',
+    'no-abstract-step',
+  ] as const;
   const { verdict, violation, message } = await checkModel(writeModel(root, texts, cfg), { allow });
   if (verdict === 'holds') return true;
   if (violation?.kind === 'liveness' || violation?.kind === 'property') return false;
