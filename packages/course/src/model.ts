@@ -69,9 +69,9 @@ export async function check(
     // The graders show that an answer is too weak by checking faulty models, and some of those have false theorems.
     options: {
       maxStates,
-      allow: ['cannot-fail', 'no-abstract-step', 'initial-states-only', 'false-theorem'],
+      allow: ['cannot-fail', 'no-abstract-step', 'initial-states-only'],
     },
-    host: { optionName: (option) => option, aroundSearch: (search) => search() },
+    host: { optionName: (option) => option, aroundSearch: (search) => search(), ignoresTheorems: true },
     processors: 1,
     startTime: performance.now(),
     deadline: undefined,

@@ -86,8 +86,9 @@ export {
   specificationOptionKinds,
   timeoutKind,
 } from './specification-options.js';
-export { isFalseInSome } from './vacuity/evaluate.js';
-export { claimedInvariants, unusedActions } from './vacuity/left-out.js';
+export { type Claim, claimedInvariants } from './vacuity/claims.js';
+export { obstacleTo } from './vacuity/evaluate.js';
+export { unusedActions } from './vacuity/left-out.js';
 export { decisiveSelfComparison } from './vacuity/never-false.js';
 export { type Probe, tautologies, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';

@@ -231,7 +231,7 @@ function skipped(check: ListedCheck, request: Request): Incomplete | undefined {
     checkDeadlock,
   } = enabledConfig(request);
   const isEnabled: Partial<Record<ListedCheck['kind'], boolean>> = {
-    invariant: invariants.length > 0,
+    invariant: invariants.length > 0 || !request.source.config.invariants.includes(check.name),
     property: properties.length > 0,
     postcondition: postconditions.length > 0,
     deadlock: checkDeadlock,

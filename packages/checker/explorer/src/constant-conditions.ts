@@ -3,7 +3,12 @@ import { decisiveSelfComparison, describeFormula, type Probe, tautologies } from
 import type { Job } from './job.js';
 import type { Doubt } from './phases.js';
 
-export function trueByForm({ model: { lowered } }: Job): readonly Doubt[] {
+export function trueByForm({ model, config }: Job): readonly Doubt[] {
+  // The claims of theorems follow these, and may be trivial.
+  const lowered = {
+    ...model.lowered,
+    invariants: model.lowered.invariants.slice(0, config.invariants.length),
+  };
   const evident = tautologies(lowered).map(({ check, root }) => ({
     ...check,
     reason: `it cannot fail, because ${describeFormula(root.op === 'call' ? root.definition.body : root)} is true whatever the state`,

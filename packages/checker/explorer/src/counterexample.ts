@@ -133,7 +133,7 @@ function labelSteps(
 
 /** The conditions that are false at the end of a path. */
 function findCause(
-  { source: { modules, root, config } }: Job,
+  { source: { modules, root, config: listed }, claims }: Job,
   outcome: PhaseResults['outcome'],
   steps: readonly TraceStep[],
 ): Pick<Trace, 'falseConditions' | 'abstractStep'> | undefined {
@@ -142,6 +142,14 @@ function findCause(
     return { falseConditions: [{ text: 'Assert', file, line, bindings: {} }] };
   }
   if (steps.length === 0 || (outcome.type !== 'invariant' && outcome.type !== 'property')) return undefined;
+  const claim = outcome.type === 'invariant' && claims.find(({ name }) => name === outcome.name);
+  if (claim && !/^\w+$/.test(claim.name))
+    return {
+      falseConditions: [
+        { text: claim.name, file: claim.theorem.file, line: claim.theorem.line, bindings: {} },
+      ],
+    };
+  const config = claim ? { ...listed, invariants: [claim.name] } : listed;
   const behaviour = { states: steps.map(({ state }) => state), isComplete: true };
   const explainer = new ViolationExplainer(modules, root, config);
   const [now, next] = behaviour.states.slice(-2);

@@ -12,7 +12,7 @@ import { bestEffort } from './best-effort.js';
 import { conditionsResult } from './conditions.js';
 import { constantConditions, hasOwnRemark, trueByForm, withCause } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
-import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
+import { actionsOutsideNext, deadActions } from './left-out.js';
 import type { Doubt, PhaseResults } from './phases.js';
 
 /** Empty for a run that failed or was stopped, which claims nothing. */
@@ -35,7 +35,6 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
       : []),
     ...deadActions(job, search),
     ...((search.left ?? 0) === 0 ? actionsOutsideNext(job) : []),
-    ...falseTheorems(job, search),
     ...untestedConditions(job, results),
     ...(results.doubts ?? []),
   ];

@@ -1,4 +1,4 @@
-import type { Formula } from '@synod/compiler';
+import type { Lowered } from '@synod/compiler';
 import {
   type CompiledModel,
   type Modules,
@@ -6,10 +6,12 @@ import {
   withTimeLimit,
 } from '@synod/compiler/explore/internal';
 import {
+  type Claim,
   claimedInvariants,
   compileLowered,
   findIgnoredInput,
   lower,
+  obstacleTo,
   type Probe,
   vacuityProbes,
 } from '@synod/compiler/internal';
@@ -35,6 +37,8 @@ export interface Request {
   readonly deadline: number | undefined;
   /** The violations that earlier searches of this run found. Their checks are not run again. */
   readonly violated?: readonly Violation[];
+  /** Why earlier searches could not evaluate some claims, by their `claimKey`. */
+  readonly obstacles?: ReadonlyMap<string, string>;
   /** A snapshot evaluates nothing, so its traces have only states. */
   readonly isSnapshot?: boolean;
 }
@@ -45,8 +49,8 @@ export interface Job extends Request {
   readonly config: Config;
   readonly model: CompiledModel;
   readonly probes: readonly Probe[];
-  /** The invariants that theorems claim, but that the cfg file omits. */
-  readonly claims: readonly Formula[];
+  /** The invariants that theorems claim, but that the cfg file omits. The model checks those without an obstacle. */
+  readonly claims: readonly Claim[];
 }
 
 /** Removes the disabled checks, so that they are not compiled and may use unsupported constructs. */
@@ -108,25 +112,21 @@ export function compile(request: Request): Job | undefined {
   return withTimeLimit({ deadline: request.deadline })(() => compileJob(request))?.value;
 }
 
-/** The specification whose theorems this search samples. A theorem need not hold if the cfg file replaces a definition. */
-function specificationOfTheorems({
-  source: { config, modules },
-  options,
-  violated = [],
-}: Request): string | undefined {
-  if (options.until !== undefined || options.check?.invariants === false || violated.length > 0)
-    return undefined;
-  const declared = [...modules.values()].flatMap(({ units }) =>
-    units.flatMap((unit) => (unit.type === 'constants' ? unit.names : [])),
-  );
-  const replaced = [
-    ...config.substitutions.map(({ constant }) => constant),
-    // A model value, as in `None = None`, only stands for an unbounded CHOOSE.
-    ...Object.entries(config.constants).flatMap(([name, value]) => (typeof value === 'symbol' ? [] : name)),
-  ];
-  const isOriginal = replaced.every((constant) => declared.some(({ name }) => name === constant));
-  return isOriginal ? config.specification : undefined;
+function claimsFor(request: Request, lowered: Lowered): readonly Claim[] {
+  const { source, options, host, obstacles } = request;
+  if (options.until !== undefined || options.check?.invariants === false || host.ignoresTheorems === true)
+    return [];
+  return claimedInvariants(lowered, source.modules, source.config)
+    .filter(({ name }) => !isAlreadyViolated(request, 'invariant', name))
+    .map((claim) => ({
+      ...claim,
+      // Without states, this finds what cannot be compiled.
+      obstacle:
+        claim.obstacle ?? obstacles?.get(claimKey(claim)) ?? obstacleTo(claim.body, [], lowered, Infinity),
+    }));
 }
+
+export const claimKey = ({ span: { file, line, column } }: Claim): string => `${file}:${line}:${column}`;
 
 function compileJob(request: Request): Job {
   const { source, options, host } = request;
@@ -138,14 +138,19 @@ function compileJob(request: Request): Job {
   findIgnoredInput(modules, root, source.config);
   const lowered = lower(modules, root, config);
   const probes = vacuityProbes(lowered);
-  const model = compileLowered(probes.length === 0 ? lowered : { ...lowered, probes }, {
-    modules,
-    root,
-    config,
-    constantsSymmetry,
-    countSteps: true,
-    memo: options.memoize,
-  });
+  const claims = claimsFor(request, lowered);
+  const invariants = [...lowered.invariants, ...claims.filter(({ obstacle }) => obstacle === undefined)];
+  const model = compileLowered(
+    { ...lowered, invariants, ...(probes.length > 0 && { probes }) },
+    {
+      modules,
+      root,
+      config,
+      constantsSymmetry,
+      countSteps: true,
+      memo: options.memoize,
+    },
+  );
   rejectUnavailableStatistics(model.lowered, config);
   const { until } = options;
   if (until !== undefined && model.engine.operator(until)?.formals.length !== 0) {
@@ -155,8 +160,6 @@ function compileJob(request: Request): Job {
   // The compiler turns the deadlock check off for a module without variables.
   const { checkDeadlock } = model.engine;
   const compiled = { ...request, source: { ...source, config: { ...source.config, checkDeadlock } } };
-  const specification = specificationOfTheorems(request);
-  const claims = specification === undefined ? [] : claimedInvariants(lowered, specification);
   return {
     ...compiled,
     config: remainingConfig(compiled),

@@ -1,5 +1,5 @@
 // Lists the parts of a specification that its model leaves out.
-import { describeFormula, isFalseInSome, notSwitchedOff, unusedActions } from '@synod/compiler/internal';
+import { notSwitchedOff, unusedActions } from '@synod/compiler/internal';
 import { neverEnabled } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { withCause } from './constant-conditions.js';
@@ -40,19 +40,4 @@ export function actionsOutsideNext({ model, source: { config } }: Job): readonly
     waiver: 'unused-action',
     reason: `the next-state relation does not use it (${span.file}, line ${span.line}); add it there, or delete it`,
   }));
-}
-
-/** The cfg file may omit an invariant because it is too slow. This is about a second. */
-const maxTheoremWork = 4e8;
-
-export function falseTheorems({ claims, model, config }: Job, { sample }: Search): readonly Doubt[] {
-  const budget = maxTheoremWork / claims.length;
-  return claims
-    .filter((claim) => sample !== undefined && isFalseInSome(claim, sample, model.lowered, budget))
-    .map((claim) => ({
-      kind: 'theorem',
-      name: `${config.specification} => []${claim.span.text}`,
-      waiver: 'false-theorem',
-      reason: `${describeFormula(claim)} is false in a reachable state, but the cfg file omits it; list it under INVARIANT to see a counterexample`,
-    }));
 }

@@ -144,6 +144,8 @@ export interface Host {
   readonly onDownload?: (text: string) => void;
   /** Whether other runs get the same option `allow`, so that only the caller can tell which allowances are unneeded. */
   readonly sharesAllowances?: boolean;
+  /** Whether to check only what the cfg file lists, as for a model that is faulty on purpose. */
+  readonly ignoresTheorems?: boolean;
 }
 
 /** The shared kind `boolean` accepts null, which would silently select the default here. */

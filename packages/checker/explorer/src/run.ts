@@ -7,6 +7,7 @@ import { compile, type Job, type Request } from './job.js';
 import { type PhaseResults, type Phases, runPhases, type StopCause, stoppedResults } from './phases.js';
 import type { CheckResult, FoundViolation } from './result.js';
 import { recordSources, type Search } from './search.js';
+import { listClaims, trialStatesOf, withoutUnevaluable } from './theorems.js';
 import { compileTimeoutResult, stopMessages, toResult } from './verdict.js';
 
 /** The result of a check, with the additional details that the command line and the web UI show. */
@@ -73,6 +74,9 @@ async function searchOnce(
 ): Promise<LoadedRun | undefined> {
   const job = compile({ ...request, violated: earlier.map(({ violation }) => violation) });
   if (job === undefined) return undefined;
+  const reduced =
+    request.obstacles === undefined && withoutUnevaluable(request, job, await trialStatesOf(job));
+  if (reduced) return searchOnce(reduced, earlier, phases, onSnapshot);
   const snapshotOf =
     (search: Search): Snapshot =>
     async (cause) => {
@@ -85,6 +89,9 @@ async function searchOnce(
     job,
     onSnapshot && ((search, canSkip) => onSnapshot(snapshotOf(search), canSkip)),
   );
+  const { outcome } = results;
+  const retry = outcome.type === 'error' && withoutUnevaluable(request, job, outcome.path.slice(-1));
+  if (retry) return searchOnce(retry, earlier, phases, onSnapshot);
   const logs =
     recordSources(job).length === 0 ? undefined : (await import('./log-match.js')).matchLogs(job, results);
   return conclude(job, { ...results, logs }, earlier);
@@ -97,7 +104,9 @@ async function conclude(
 ): Promise<LoadedRun> {
   const { assumptions = [], variables } = job.model.engine;
   const isStopped = results.outcome.type === 'cancelled' || results.outcome.type === 'memory';
-  const { conclusion, result } = await toResult(listChecks(job, assumptions, isStopped), job, results);
+  const checklist = listChecks(job, assumptions, isStopped);
+  listClaims(checklist, job);
+  const { conclusion, result } = await toResult(checklist, job, results);
   const { generated, left, uncounted, externalEngine, usedLearnedDeltas } = results.search;
   return {
     conclusion,

@@ -46,7 +46,6 @@ type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInte
 export type SearchLimits = StopConditions & Pick<SharedSearchOptions, 'turn' | 'memory' | 'maxDepth'>;
 
 const maxWorkers = 64;
-const sampleSize = 300;
 
 /** A search that is stopped before it has generated a state. */
 export const notStarted: Search = {
@@ -96,7 +95,6 @@ async function explore(
     depthFirst,
     steps: recordsGraph || options.conditions === true,
     keepStates: recordSources(job).length > 0,
-    sampleSize: job.claims.length > 0 ? sampleSize : 0,
     onPartialGraph: partialChecker?.onPartialGraph,
     ...threadOptions(job),
     onProgress: ({ queue, ...counts }) => {

@@ -227,11 +227,14 @@ async function detailsOf(
 function warningsOf(job: Job, results: PhaseResults, violation: Violation | undefined): readonly string[] {
   const { search, liveness, postconditions } = results;
   const restrictions = searchRestrictions(job);
+  const { theorem } =
+    job.claims.find(({ name }) => violation?.kind === 'invariant' && name === violation.name) ?? {};
   // A failed run lists no doubts, but this one often explains the violation.
   const dead = violation?.kind === 'liveness' ? deadActions(job, search) : [];
   return [
     ...job.model.warnings,
     ...logWarnings(results),
+    ...(theorem ? [`the theorem on line ${theorem.line} of ${theorem.file} claims this invariant`] : []),
     ...(violation?.kind === 'unmatched'
       ? ['if only a prefix of the log has to match, add to the cfg file: \\* synod: allow unmatched-records']
       : []),

@@ -4,7 +4,7 @@ import { writeModel } from './write-model.js';
 
 const { raw } = String;
 
-async function warningsOf(definitions: string, cfg = '', theorem = 'TRUE') {
+async function warningsOf(definitions: string, cfg = '') {
   const M = raw`---- MODULE M ----
 EXTENDS Naturals
 CONSTANT K
@@ -14,7 +14,6 @@ Work == (Go("idle", "busy") \/ Go("busy", "idle")) /\ n' = n
 ${definitions}
 Off == FALSE
 Spec == pc = "idle" /\ n = 0 /\ [][Work \/ Extra]_<<pc, n>>
-THEOREM ${theorem}
 ====`;
   const { verdict, warnings } = await checkModel(
     writeModel('M', { M }, `SPECIFICATION Spec CONSTANT ${cfg || 'K = 1'}`),
@@ -79,17 +78,4 @@ it.each([
   expect(await warningsOf(`Extra == Work\n${definitions}`)).toEqual(
     Array.from({ length: count }, () => expect.stringMatching(/action Reset: .*does not use it .*line 8/)),
   );
-});
-
-it.each([
-  ['pc = "idle"', 'K = 1', 1],
-  ['n = 0', 'K = 1', 0],
-  ['pc[1] = 0', 'K = 1', 0],
-  [raw`\A a, b, c \in 0..9999 : a + b + c >= n`, 'K = 1', 0],
-  ['pc = "idle"', 'K = 1 Extra <- Off', 0],
-  ['~Off', 'K = 1 Off = TRUE', 0],
-  ['pc = "idle"', 'K = 1 Off = Off', 1],
-  ['pc = "idle"', 'K = 1 Off = off', 1],
-])('samples the theorem about %s with %s', async (claim, cfg, count) => {
-  expect(await warningsOf('Extra == Work', cfg, `Spec => [](${claim})`)).toHaveLength(count);
 });

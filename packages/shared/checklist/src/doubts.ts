@@ -16,8 +16,6 @@ export const doubts = {
   'no-abstract-step': 'the abstract specification never takes a step',
   /** A `PROPERTY` is a state predicate that is false in a later state. List it under `INVARIANT`, or write `[]P`. */
   'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
-  /** A theorem claims an invariant that the cfg file omits, and that is false in a reachable state. */
-  'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
   /** An action or the initial predicate uses an operator such as `RandomElement`, so an exhaustive search saw only one of its outcomes. */
   'random-choice': 'only one outcome of a random choice was tried',
   /**
@@ -99,7 +97,6 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'no-fair-behaviour',
     'no-abstract-step',
     'initial-states-only',
-    'false-theorem',
     'random-choice',
     'unmatched-records',
     'unused-override',

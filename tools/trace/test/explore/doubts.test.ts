@@ -30,7 +30,6 @@ const models: readonly (readonly [DoubtName, string, string])[] = [
   ['no-fair-behaviour', 'P == <>(x = 2) C == x < «2¦3»', 'PROPERTY P CONSTRAINT C'],
   ['no-abstract-step', `${abstract}\nI == INSTANCE A WITH K <- 1, a <- «0¦x» P == I!ASpec`, 'PROPERTY P'],
   ['initial-states-only', 'P == x < «2¦3»', 'PROPERTY P'],
-  ['false-theorem', 'THEOREM Spec => [](x < «2¦3»)', ''],
   ['random-choice', raw`S == Init /\ [][x' «= RandomElement¦\in »(0..2)]_x`, 'SPECIFICATION S'],
   ['unused-override', 'Max == 1', 'CONSTANT «Mxa¦Max» = 2'],
 ];
@@ -92,6 +91,14 @@ it.each([
 ])('%s has the exit code of its verdict', async (_, definitions, status) => {
   expect((await run(`${abstract}\n${definitions}`, 'PROPERTY P')).status).toBe(status);
 });
+
+it.each([['THEOREM Spec => [](x < «2¦3»)', '']])(
+  'computes the answer for %s %s',
+  async (definitions, cfg) => {
+    expect((await run(faulty(definitions), faulty(cfg))).status).toBe(1);
+    expect((await run(correct(definitions), correct(cfg))).status).toBe(0);
+  },
+);
 
 it('passes a search that the model stops, and says so', async () => {
   const { status, texts } = await run('C == TLCSet("exit", x = 1)', 'CONSTRAINT C');

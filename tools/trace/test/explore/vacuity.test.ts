@@ -23,12 +23,11 @@ it('lists seven checks that cannot fail, each with its line', async () => {
 
 it.each([
   ['constraint', []],
-  ['false-theorem', ['Spec => []OneSpare']],
   ['never-enabled', ['Void']],
   ['suspicious', ['Void', 'SellPair']],
 ])('lists what the model leaves out, and --deny %s refuses %j', async (deny, denied) => {
-  const { status, unchecked } = await explore('Seats', '--allow', 'false-theorem', '--deny', deny);
-  expect(unchecked).toHaveLength(3);
+  const { status, unchecked } = await explore('Seats', '--deny', deny);
+  expect(unchecked).toHaveLength(2);
   expect(unchecked.filter((check) => 'deniedWaiver' in check).map(({ name }) => name)).toEqual(denied);
   expect(status).toBe(denied.length === 0 ? 0 : 2);
 });

@@ -43,7 +43,6 @@ export abstract class StateSearch implements StateSink {
   readonly #checkOptions: CheckOptions | undefined;
   readonly #cacheBudget: CacheBudget;
   readonly #keepsStates: boolean;
-  readonly #sampleSize: number;
   readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
 
@@ -52,7 +51,6 @@ export abstract class StateSearch implements StateSink {
     tlcRuntime.search = this;
     this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
     this.#keepsStates = options.keepStates === true || model.hasEffects === true;
-    this.#sampleSize = options.sampleSize ?? 0;
     const keys = stateKeys(this.engine);
     this.seen = new SeenSet(keys.layout);
     this.witnesses =
@@ -175,7 +173,6 @@ export abstract class StateSearch implements StateSink {
       ...(typeof end !== 'string' && end.reason.type === 'memory' && { memoryLimit: end.reason.limit }),
       ...(engine.actionPaths && { actionSteps: Array.from(this.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
-      ...(end === 'complete' && this.#sampleSize > 0 && { sample: this.sample(this.#sampleSize) }),
       ...tlcRuntime?.resultFields,
       // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
       ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),

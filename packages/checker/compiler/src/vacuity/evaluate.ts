@@ -23,28 +23,30 @@ export function evaluate(formula: Formula, { lowering, variables, texts }: Lower
   }
 }
 
-/** Whether a state predicate is found to be false in one of the states within a budget of work. An error is no such finding. */
-export function isFalseInSome(
+/** Why a state predicate cannot be evaluated in these states within a budget of work. Undefined if it can, or is false before. */
+export function obstacleTo(
   formula: Formula,
   states: readonly PathState[],
   { lowering, variables, texts }: Lowered,
   budget: number,
-): boolean {
+): string | undefined {
+  if (lowering.facts.hasEffects(formula)) return 'it has side effects';
   try {
     const writer = createWriter({ lowering, variables, texts, sets: new Set(), isMetered: true });
     const test = writer.stateFunction((inner) => inner.boolean(formula));
     const { code, data } = assemble(writer, [`return ${test};`], { read: variables.length });
     const read = variables.map((_, index) => (state: PathState) => fromTla(state[index] as TlaValue));
     const table = meteredTable(texts, budget);
-    return bindInternTable(table)(() => {
+    bindInternTable(table)(() => {
       const holds = runCode(code, data, runtime, { read, spend: table.spend }) as (
         state: PathState,
       ) => boolean;
-      return !states.every((state) => holds(state));
+      return states.every((state) => holds(state));
     });
+    return undefined;
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError || error instanceof RangeError)
-      return false;
+      return error.message.split(/: |\n/, 1)[0];
     throw error;
   }
 }

@@ -1,12 +1,12 @@
 // Finds what a module defines or claims, but its model does not use.
 import { InputError } from '@synod/tla';
 import { definitionsIn, reachable } from '../ir/analysis.js';
-import type { Definition, Formula } from '../ir/formula.js';
+import type { Definition } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { enclosingLabels, type Plan } from '../ir/plan.js';
 import { labelsIn, subplans } from '../ir/traverse.js';
-import { type Lowering, moduleEnvironment } from '../lower/environment.js';
-import { lowerDefinition, lowerExpression } from '../lower/expression.js';
+import type { Lowering } from '../lower/environment.js';
+import { lowerDefinition } from '../lower/expression.js';
 import { type Expression, subexpressions } from '../parse/syntax.js';
 import { buildPlan } from '../plan/planner.js';
 import { type DefinitionEntity, isBefore } from '../resolve/scope.js';
@@ -22,7 +22,7 @@ function ownDefinitions({ names }: Lowering): readonly DefinitionEntity[] {
 }
 
 /** What the model does not use may be unsupported, and that is no error. */
-function ifSupported<Item>(find: () => readonly Item[]): readonly Item[] {
+export function ifSupported<Item>(find: () => readonly Item[]): readonly Item[] {
   try {
     return find();
   } catch (error) {
@@ -79,31 +79,4 @@ export function unusedActions(
         !mentioned.has(name) && uses.some((use) => use.file === span.file && isBefore(span, use)),
     )
     .flatMap((entity) => ifSupported(() => unusedAction(entity)));
-}
-
-const operandsOf = (expression: Expression | undefined, name: string): readonly Expression[] | undefined =>
-  expression?.type === 'apply' && expression.name === name && expression.path.length === 0
-    ? expression.arguments
-    : undefined;
-
-/** The P of each `THEOREM Spec => []P` about the model's specification, unless an invariant of the cfg file uses it. */
-export function claimedInvariants(
-  { lowering, invariants }: Lowered,
-  specification: string,
-): readonly Formula[] {
-  const checked = reachable(invariants.flatMap(({ body }) => [...definitionsIn(body)]));
-  const { facts } = lowering;
-  return [...new Set(ownDefinitions(lowering).map(({ scope }) => scope))]
-    .flatMap((scope) =>
-      scope.statements.flatMap(({ body }) => {
-        const [left, right] = operandsOf(body, '=>') ?? [];
-        const [claim] = (operandsOf(left, specification) && operandsOf(right, '[]')) ?? [];
-        return claim ? ifSupported(() => [lowerExpression(claim, moduleEnvironment(lowering, scope))]) : [];
-      }),
-    )
-    .flatMap((claim) => (claim.op === 'and' ? claim.items : [claim]))
-    .filter((claim) => claim.op !== 'call' || !checked.has(claim.definition))
-    .filter(
-      (claim) => !facts.isTemporal(claim) && facts.reads(claim).next.size === 0 && !facts.hasEffects(claim),
-    );
 }

@@ -70,7 +70,6 @@ function withEvidenceOf({ outcome, search, liveness }: PhaseResults, passed: Pha
     search: {
       ...passed.search,
       witnessed: search.witnessed,
-      ...(search.sample && { sample: search.sample }),
       ...(search.furthest && { furthest: search.furthest }),
       ...(search.highest && { highest: search.highest }),
       possible: search.left === undefined ? search.possible : undefined,
