@@ -95,17 +95,20 @@ export function unorderedQueue(): Model<readonly unknown[]> {
 /**
  * A set of values.
  *
- * - `add`, `remove`: the argument is the value
+ * - `add`, `remove`: the argument is the value. A Boolean result says whether the set changed
  * - `read`: returns a list of all values, in any order
  */
 export function valueSet(): Model<readonly unknown[]> {
   return trusted({
     name: 'set',
     init: [],
-    reads: (f) => f === 'read',
-    resultUse: (f, args, result) => (f === 'read' ? 'compared' : unreadResult(args, result)),
+    reads: (f, args, result) => f === 'read' || reportedChange(args, result) === false,
+    resultUse: (f, args, result) =>
+      f === 'read' || reportedChange(args, result) !== undefined ? 'compared' : unreadResult(args, result),
     step(values, f, args, result) {
       const remaining = f === 'read' ? values : values.filter((value) => !isSame(value, args));
+      const isWrite = f === 'add' || f === 'remove';
+      if (isWrite && reportedChange(args, result) === !changesSet(values, f, args)) return undefined;
       if (f === 'add') return sorted([...remaining, args]);
       if (f === 'remove') return remaining;
       if (f !== 'read') throw unknownOperation('set', f, 'add, remove and read');
@@ -116,8 +119,17 @@ export function valueSet(): Model<readonly unknown[]> {
       }
       return hasSameValues(result ?? [], values) ? values : undefined;
     },
-    answer: (values, f) => (f === 'read' ? values : undefined),
+    answer: (values, f, args) => (f === 'read' ? values : changesSet(values, f, args)),
   });
+}
+
+/** Jepsen repeats the argument as the result, which then says nothing. */
+function reportedChange(args: unknown, result: unknown): boolean | undefined {
+  return typeof result === 'boolean' && result !== args ? result : undefined;
+}
+
+function changesSet(values: readonly unknown[], f: string, args: unknown): boolean {
+  return values.some((value) => isSame(value, args)) === (f === 'remove');
 }
 
 /**
