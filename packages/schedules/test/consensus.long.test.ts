@@ -47,6 +47,18 @@ it('finds a second vote, and passes the fix', async () => {
   ).toBe('passed');
 });
 
+it('orders the reads of different servers, and doubts a search without a commit', async () => {
+  const check = (lines: readonly Line[]) =>
+    outcome(assertSchedules('ObservedRaft', anyOf(lines), { constants: { Voters: three } }));
+  const read = (index: number): Line[] => [
+    ['StartRead', ['n-2', 1]],
+    ['Read', ['n-2', 1, index]],
+  ];
+  expect(await check([...raftRun(three), ...read(0)])).toMatch(/^diverges/);
+  expect(await check([...raftRun(three), ['Commit', ['n-2', 1]], ...read(1)])).toBe('passed');
+  expect(await check(raftRun(three).slice(0, -2))).toMatch(/^inconclusive.*nothing-to-check/s);
+});
+
 describe.each(protocols)('$name', ({ name, constant, run }) => {
   const check = (runs: (readonly Line[])[], options?: ScheduleOptions) =>
     outcome(assertSchedules(name, anyOf(...runs), { constants: { [constant]: five }, ...options }));

@@ -4,7 +4,7 @@ import { openSpecification } from '@synod/state-space/node/internal';
 import { temporaryDir, writeFiles } from '@synod/testing';
 import { reportTrace } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import { check, outcome, remarksOf, silenceWarnings, steps, withoutSeed } from './steps.js';
 
@@ -108,12 +108,22 @@ it('lists an Idle that Next omits, and a liveness property', async () => {
   expect(remarksOf(report)).toEqual(['Live', 'unused-action']);
 });
 
+const translated = String.raw`(*--algorithm one { variable x = 0; { a: x := 1 } } *)
+\* BEGIN TRANSLATION
+P == TRUE
+\* END TRANSLATION`;
+
 it.each([
   ['initial-states-only', 'P == x # 2', 'P == x # 3', 'PROPERTY P'],
   ['dropped-parameter', 'G(u) == u = 1', 'P == TRUE', ''],
+  ['unused-override', 'P == TRUE', 'Max == 9', 'CONSTANT Max = 3'],
+  ['no-translator', translated, 'P == TRUE', ''],
 ])(
   'doubts %s in a later schedule, unless the cfg file allows it',
   async (doubt, faulty, correct, sections) => {
+    vi.stubEnv('TLA2TOOLS_JAR', '');
+    vi.stubEnv('SYNOD_CACHE', temporaryDir());
+    onTestFinished(() => void vi.unstubAllEnvs());
     const search = (definition: string, line = '') => {
       const guard = definition.startsWith('G') ? 'G(u)' : 'TRUE';
       const dir = writeFiles({
