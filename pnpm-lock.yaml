@@ -452,6 +452,9 @@ importers:
       '@synod/compiler':
         specifier: workspace:*
         version: link:../compiler
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../explorer
       '@synod/spec':
         specifier: workspace:*
         version: link:../spec

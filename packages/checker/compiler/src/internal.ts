@@ -27,6 +27,7 @@ export { namedSets, otherNames } from './events/named-sets.js';
 export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
 export { eventRanges } from './events/ranges.js';
 export type { ConfigWithEvents } from './events/signature.js';
+export { widerRanges } from './events/wider-ranges.js';
 export { explainDeadlock } from './explain/deadlock.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { formulaText } from './explain/one-line.js';

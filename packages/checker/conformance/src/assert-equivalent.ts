@@ -12,7 +12,7 @@ import {
 
 /**
  * Checks that a reducer has exactly the initial states, reachable states and labelled steps of a TLA+ module, and that
- * the invariants and safety properties of the cfg file hold. It sends every event that Next ranges over in every state
+ * the invariants and properties of the cfg file hold. It sends every event that Next ranges over in every state
  * that the program reaches, and prints what it did not check.
  *
  * @param module the path or URL of the TLA+ module

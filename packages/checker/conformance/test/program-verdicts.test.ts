@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { RemarkOptions } from '@synod/checklist/internal';
 import { assertConforms, type SnapshotAdapter } from '@synod/model-testing/internal';
 import { openSpecification } from '@synod/state-space/node/internal';
+import { temporaryDir } from '@synod/testing';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -40,7 +41,15 @@ const frontEnds: Record<string, (spec: string, options: RemarkOptions) => Promis
 const guarded = (guard: string): string =>
   counterModule.replace('Next == Up', String.raw`Next == (\E u \in {1, 2} : ${guard} /\ Up)`);
 
-afterEach(() => void vi.restoreAllMocks());
+const translated = String.raw`(*--algorithm counter { variable n = 0; { a: n := n + 1 } } *)
+\* BEGIN TRANSLATION
+${counterModule}
+\* END TRANSLATION`;
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
 
 describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
   const check = (body: string, cfg: string, options: RemarkOptions = {}): Promise<string> =>
@@ -78,8 +87,11 @@ describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
   it.each([
     ['initial-states-only', withP('n < 2'), withP('n < 4'), 'PROPERTY P'],
     ['dropped-parameter', guarded('u = 1'), guarded('TRUE'), ''],
+    ['no-translator', translated, counterModule, ''],
     ['unused-override', counterModule, `${counterModule}\nMax == 9`, 'CONSTANT Max = 3'],
   ] as const)('doubts %s, unless it is allowed', async (doubt, faulty, correct, cfg) => {
+    vi.stubEnv('TLA2TOOLS_JAR', '');
+    vi.stubEnv('SYNOD_CACHE', temporaryDir());
     const line = `\\* synod: allow ${doubt}`;
     expect(await check(faulty, cfg)).toSatisfy(
       (text) => text.startsWith('inconclusive') && text.includes(line),
@@ -134,4 +146,45 @@ it('toCover judges skipped lines per trace, and steps for all traces', async () 
     expect([input]).toCover(model, { states: 1, allow: [doubt] });
   }
   expect([still, upAndDown]).toCover(model, { states: 100 });
+});
+
+it.each(Object.entries(frontEnds))('%s does not pass a model without a step', async (_, frontEnd) => {
+  const spec = writeModule(counterModule.replace('n < 3', 'n < 0'));
+  expect(await outcome(frontEnd(spec, {}))).not.toBe('passed');
+});
+
+describe('assertEquivalent checks the temporal properties', () => {
+  const check = (property: string, fairness: string, cfg = '', options = {}) =>
+    assertEquivalent(
+      writeModule(
+        `${counterModule}\nSpec == Init /\\ [][Next]_n /\\ ${fairness}\nP == ${property}\nBound == n < 2`,
+        `SPECIFICATION Spec PROPERTY P ${cfg}`,
+      ),
+      { initial: { n: 0 }, reduce: count },
+      options,
+    );
+
+  it.each([
+    ['<>(n = 3)', '<>(n = 1)'],
+    ['n = 1 ~> n = 0', 'n = 3 ~> n = 2'],
+    ['[]<>(n = 1)', '[]<>(n > 0)'],
+  ])('fails %s, and passes %s', async (faulty, correct) => {
+    await expect(check(faulty, 'WF_n(Next)')).rejects.toMatchObject({
+      code: 'diverges',
+      message: expect.stringMatching(/\bP\b.*behaviour: Up, .*again from state/s),
+      events: expect.arrayContaining([{ type: 'Down' }]),
+    });
+    expect(await check(correct, 'WF_n(Next)')).toMatchObject({ properties: ['P'], unchecked: [] });
+  });
+
+  it('under the fairness of the module', async () => {
+    expect(await outcome(check('<>(n = 1)', 'TRUE'))).toMatch(/^diverges.*no step forever/s);
+  });
+
+  it('and doubts one that holds for lack of a fair behaviour', async () => {
+    const vacuous = (options?: object) =>
+      outcome(check('<>(n = 9)', 'WF_n(Up)', 'CONSTRAINT Bound', options));
+    expect(await vacuous()).toMatch(/^inconclusive.*allow no-fair-behaviour/s);
+    expect(await vacuous({ allow: ['no-fair-behaviour'], deny: ['unused-allowance'] })).toBe('passed');
+  });
 });

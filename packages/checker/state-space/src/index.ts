@@ -32,7 +32,7 @@ export {
   type LoggedActions,
   listDroppedGuards,
   listUnnamedSteps,
-  listUnsentNames,
+  listUnsentValues,
   wasLogged,
 } from './model/event-checks.js';
 export { eventsFlagText, eventsOptionText, inBothForms } from './model/event-facts.js';
@@ -95,6 +95,7 @@ export type {
   LabelledStates,
   NextLabels,
   NoStepReason,
+  OutsideLabel,
   SpaceProperty,
   SpaceStep,
   StateInvariant,

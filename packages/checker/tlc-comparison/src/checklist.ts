@@ -70,7 +70,7 @@ const wholeBehaviours = 'applies to whole behaviours, but only steps are compare
  *
  * @param tlc the export that the model is compared with, if any
  * @param except the properties that the user excluded
- * @param waivesLiveness whether liveness is left to the model checker, instead of making the result inconclusive
+ * @param leavesTemporal whether the caller decides the temporal properties
  */
 export function exploredChecklist(
   { modules, root, config, formulas: { ignoredConjuncts } }: OpenedModule,
@@ -78,8 +78,8 @@ export function exploredChecklist(
   tlc: TlcExport | undefined,
   {
     except = [],
-    waivesLiveness = false,
-  }: { readonly except?: readonly string[]; readonly waivesLiveness?: boolean } = {},
+    leavesTemporal = false,
+  }: { readonly except?: readonly string[]; readonly leavesTemporal?: boolean } = {},
 ): Checklist {
   const { assumptions, invariants, properties, temporal, statePredicates = [] } = evaluated;
   const checklist = modelChecklist(
@@ -97,7 +97,7 @@ export function exploredChecklist(
     else if (!temporal.includes(check.name)) {
       if (properties.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
     } else if (except.includes(check.name)) checklist.remark(check, 'option', excepted);
-    else decideTemporal(checklist, check, tlc, waivesLiveness);
+    else if (!leavesTemporal) decideTemporal(checklist, check, tlc);
   }
   for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
     if (deadlocks?.length === 0) checklist.pass(check, { unit: 'states', count: graph.size });
@@ -160,14 +160,9 @@ function passRefinement(
 
 export const excepted = 'listed in "except"';
 
-function decideTemporal(
-  checklist: Checklist,
-  check: Check,
-  tlc: TlcExport | undefined,
-  waivesLiveness: boolean,
-): void {
-  if (tlc === undefined && !waivesLiveness) checklist.leaveUndecided(check, wholeBehaviours);
-  else if (tlc?.verifiedProperties === undefined)
+function decideTemporal(checklist: Checklist, check: Check, tlc: TlcExport | undefined): void {
+  if (tlc === undefined) checklist.leaveUndecided(check, wholeBehaviours);
+  else if (tlc.verifiedProperties === undefined)
     checklist.remark(check, 'needs-search', `${wholeBehaviours} ("synod check" checks it)`);
   else if (tlc.verifiedProperties.includes(check.name))
     checklist.pass(check, { unit: 'states', count: tlc.graph.size });

@@ -36,7 +36,7 @@ export const warnings = {
    * compare their decisions, or to `false` if they are independent.
    */
   'separate-groups': 'the groups may continue one log, but their decisions were not compared',
-  /** The [range of a parameter](events-and-values.md#what-is-listed) looks like a guard, and only its own values are sent. */
+  /** The [range of a parameter](events-and-values.md#what-is-listed) may be a guard or a bound of the model, and only its own values are sent. */
   'outside-range': 'no event has them. To test them, widen the range and add a guard to the action',
   /** `drive`, `assertEquivalent`: no state enables the action, or it changes nothing that is compared. */
   'uncompared-action': 'no step of this action was compared',

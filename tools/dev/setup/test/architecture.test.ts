@@ -25,7 +25,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/explorer': 'checklist options tla spec compiler liveness state-space',
   'packages/checker/prover': 'checklist options tla compiler',
   'packages/checker/state-space': 'checklist tla spec compiler',
-  'packages/checker/tlc-comparison': 'checklist tla spec compiler state-space',
+  'packages/checker/tlc-comparison': 'checklist tla spec compiler state-space explorer',
   'packages/checker/trace-validation': 'checklist tla spec compiler state-space',
   'packages/checker/model-testing': 'checklist tla spec compiler state-space trace-validation',
   'packages/checker/conformance':

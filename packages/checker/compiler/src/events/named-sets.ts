@@ -28,12 +28,18 @@ export function withoutCalls(formula: Formula, lowered: Lowered): Formula {
 }
 
 /** The model's constants that are sets, and the sets of names in its definitions and ranges, smallest first. */
-export function namedSets(lowered: Lowered): readonly Elements[] {
+export function namedSets(
+  lowered: Lowered,
+  { definedUnions = true }: { readonly definedUnions?: boolean } = {},
+): readonly Elements[] {
   const { constants, operators, next } = lowered;
   const ranges = (next === undefined ? [] : stepsIn(next)).flatMap(({ loops }) =>
     loops.map(({ bound }) => bound.set),
   );
-  const written = [...[...operators.values()].flatMap(bodyIfConstant), ...new Set(ranges)];
+  const defined = [...operators.values()]
+    .flatMap(bodyIfConstant)
+    .filter((body) => definedUnions || withoutCalls(body, lowered).op !== 'builtin');
+  const written = [...defined, ...new Set(ranges)];
   return [
     ...[...constants.values()].flatMap((value) => (value instanceof TlaSet ? [value.elements] : [])),
     // Unrelated sets of small numbers contain each other by accident.

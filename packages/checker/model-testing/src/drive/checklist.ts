@@ -4,7 +4,7 @@ import {
   type ExtendedSpace,
   isCompiledModel,
   listDroppedGuards,
-  listUnsentNames,
+  listUnsentValues,
   type SpaceStep,
   type StateSpace,
 } from '@synod/state-space/internal';
@@ -90,7 +90,7 @@ function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<st
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
 function listUnrequested(checklist: Checklist, { model, labels, unenumerated }: DriveContext): void {
   const space: ExtendedSpace = model.space;
-  if (space.unbounded === undefined) listUnsentNames(checklist, space, 'innermost', labels);
+  listUnsentValues(checklist, space, 'innermost', labels);
   if (unenumerated === undefined)
     note(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
   for (const { action, reason } of unenumerated ?? [])

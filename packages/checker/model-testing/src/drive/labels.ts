@@ -37,7 +37,8 @@ export function requestsOf(model: Model): Requests {
   const keys = new Set(enabled.map(({ key }) => key));
   // A part of Next without a name of its own is no operation that a program could be asked to reject.
   const unnamed = new Set([space.checks?.nextName ?? 'Next', space.checks?.config?.specification]);
-  const others = next?.labels.filter(({ action, key }) => !keys.has(key) && !unnamed.has(action)) ?? [];
+  const all = [...(next?.labels ?? []), ...(next?.outside?.() ?? [])];
+  const others = all.filter(({ action, key }) => !keys.has(key) && !unnamed.has(action));
   return {
     labels: [enabled, others].flatMap((labels) =>
       sample === undefined ? labels : firstOfEachAction(labels),

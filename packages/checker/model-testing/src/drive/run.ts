@@ -312,8 +312,9 @@ export async function attemptDisabledStep(run: RunState, label: Label): Promise<
   const exit = isDisabled(run, label) ? undefined : run.unconstrained;
   const name = `the ${exit ? 'excluded' : 'disabled'} step ${label.key}`;
   const response = await requestStep(run, label, undefined);
-  if ('error' in response) return { kind: 'threw', ...failureFields, ...describeThrow(name, response.error) };
-  if (response.value === false) return observeRejection(run, label);
+  if ('error' in response && !('range' in label))
+    return { kind: 'threw', ...failureFields, ...describeThrow(name, response.error) };
+  if ('error' in response || response.value === false) return observeRejection(run, label);
   const observation = await observe(run);
   run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
   if (exit !== undefined) {
@@ -326,9 +327,10 @@ export async function attemptDisabledStep(run: RunState, label: Label): Promise<
     run.unconstrained = exit.after(label, observation.value, run.context.hidden);
     return leaveModel(run, exit, failureFields);
   }
-  const advice = isEverEnabled(run.context, label.action)
-    ? ''
-    : '. The adapter must return false for it, even if the generated types omit it';
+  const advice =
+    isEverEnabled(run.context, label.action) && !('range' in label)
+      ? ''
+      : '. The adapter must return false for it, even if the generated types omit it';
   const message = `the implementation accepted ${label.key}, which the specification does not allow here${advice}`;
   return { kind: 'not-allowed', ...failureFields, message };
 }

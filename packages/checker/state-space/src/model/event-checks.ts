@@ -1,7 +1,7 @@
 // What a model's events leave unchecked.
 import type { Checklist } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
-import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
+import type { ExtendedSpace, OutsideLabel, SpaceChecks } from '../space/state-space.js';
 import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
 
 type WithEvents = ExtendedSpace | { readonly checks?: Pick<SpaceChecks, 'events'> | undefined };
@@ -36,29 +36,34 @@ export function listDroppedGuards(
     used.flatMap(({ action, names }) => names.map((name) => `${action} has no ${name}`)),
   );
   const advice = remedy === undefined ? 'Make that a parameter of the action' : `Pass ${inBothForms(remedy)}`;
-  for (const guard of used) {
-    if (guard.names.length > 0) {
-      checklist.remark(
-        { kind: 'transitions', name: `the guard ${guardText(guard)}` },
-        'dropped-parameter',
-        `the event ${[...losses].join(', ')}. ${advice}`,
-      );
-    } else if (logged === undefined) {
-      checklist.remark(
-        { kind: 'transitions', name: `the values outside ${guardText(guard)}` },
-        'outside-range',
-      );
-    }
+  for (const guard of used.filter(({ names }) => names.length > 0)) {
+    checklist.remark(
+      { kind: 'transitions', name: `the guard ${guardText(guard)}` },
+      'dropped-parameter',
+      `the event ${[...losses].join(', ')}. ${advice}`,
+    );
   }
 }
 
-/** Lists the names that no request has, although a set of the model has them beside those sent. */
-export function listUnsentNames(
+/**
+ * Lists the ranges that look like guards, and the names that a set of the model has beside those sent.
+ *
+ * @param labels every request, with those outside a range
+ */
+export function listUnsentValues(
   checklist: Checklist,
-  { checks }: WithEvents,
+  { checks, unbounded }: WithEvents & Pick<ExtendedSpace, 'unbounded'>,
   naming: Exclude<DefaultNaming, 'any'>,
-  labels: readonly Label[],
+  labels: readonly (Label | OutsideLabel)[],
 ): void {
-  for (const name of checks?.events?.unsentNames(naming, labels) ?? [])
+  const tested = new Set(
+    labels.flatMap((label) => ('range' in label ? `${label.action} ${label.range}` : [])),
+  );
+  const untested = (checks?.events?.droppedGuards(naming).guards ?? [])
+    .filter(({ action, text, names }) => names.length === 0 && !tested.has(`${action} ${text}`))
+    .map((guard) => `the values outside ${guardText(guard)}`);
+  // The labels of an unbounded model are only a sample.
+  const unsent = unbounded === undefined ? checks?.events?.unsentNames(naming, labels) : [];
+  for (const name of [...untested, ...(unsent ?? [])])
     checklist.remark({ kind: 'transitions', name }, 'outside-range');
 }

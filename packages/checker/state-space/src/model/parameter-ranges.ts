@@ -1,8 +1,8 @@
-import type { Lowered } from '@synod/compiler';
 import {
   eventRanges,
   lower,
   maxTuples,
+  type Naming,
   type ParameterRange,
   withEventLabels,
 } from '@synod/compiler/internal';
@@ -12,25 +12,19 @@ import { EvaluationError, InputError, product } from '@synod/tla';
 import { stepGraphOf } from '../engine/state-graph.js';
 import type { LabelledStates, NextLabels } from '../space/state-space.js';
 import { compiledEngine, type OpenedModule } from './module.js';
+import { outsideLabels } from './outside-labels.js';
 
 /**
  * Lists the labels of a graph, in their order, and then every other label that Next ranges over if its guards are
  * ignored. A range that depends on the state, such as `\E m \in msgs`, is the union over the graph's states.
  */
 export function labelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
-  const relabel = (lowered: Lowered): Lowered => withEventLabels(lowered, spec.config?.events ?? 'innermost');
-  return withRanges(graph, rangesOf(spec, graph, relabel));
+  return labelsNamedBy(spec, graph, 'innermost');
 }
 
 /** Like `labelsOfNext`, with the labels of `withEventLabels`. The graph may have those or the default ones. */
 export function eventLabelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
-  let { labels } = graph;
-  const ranges = rangesOf(spec, graph, (lowered) => {
-    const relabelled = withEventLabels(lowered, spec.config?.events);
-    labels = labels.filter(({ action }) => relabelled.actions.some(({ name }) => name === action));
-    return relabelled;
-  });
-  return withRanges({ ...graph, labels }, ranges);
+  return labelsNamedBy(spec, graph, 'no-helpers');
 }
 
 /** Like `labelsOfNext`, for a TypeScript specification, whose actions declare their ranges. */
@@ -59,6 +53,7 @@ export function labelsOfExport(spec: OpenedModule, file: string, graph: Labelled
     ? 'the graph and the module label its steps differently'
     : 'the module cannot be explored';
   return {
+    outside: () => all.outside?.().filter(({ action }) => !actions.has(action)) ?? [],
     labels: [...graph.labels, ...added.filter(({ action }) => !actions.has(action))],
     unenumerated: [...all.unenumerated, ...Array.from(actions, (action) => ({ action, reason }))],
   };
@@ -94,18 +89,21 @@ function withRanges(graph: LabelledStates, ranges: readonly ParameterRange[]): N
   };
 }
 
-function rangesOf(
-  { modules, root, config, formulas }: OpenedModule,
-  graph: LabelledStates,
-  relabel: (lowered: Lowered) => Lowered,
-): readonly ParameterRange[] {
-  const unknown = (problem: string): readonly ParameterRange[] =>
-    [...formulas.actions.keys()]
+function labelsNamedBy(spec: OpenedModule, graph: LabelledStates, naming: Naming): NextLabels {
+  const { modules, root, config, formulas } = spec;
+  const unknown = (problem: string): NextLabels => {
+    const ranges = [...formulas.actions.keys()]
       .filter((action) => action !== formulas.nextName && !graph.labels.some(({ key }) => key === action))
       .map((action) => ({ action, tuples: [], problem }));
+    return withRanges(graph, ranges);
+  };
   if (config === undefined) return unknown('the module has no cfg file');
   try {
-    return eventRanges(relabel(lower(modules, root, config)), graph);
+    const lowered = withEventLabels(lower(modules, root, config), config.events ?? naming);
+    const isEvent = ({ action }: Label): boolean =>
+      naming === 'innermost' || lowered.actions.some(({ name }) => name === action);
+    const next = withRanges({ ...graph, labels: graph.labels.filter(isEvent) }, eventRanges(lowered, graph));
+    return { ...next, outside: () => outsideLabels({ ...spec, config }, lowered, graph, next) };
   } catch (error) {
     // TLC can export the graph of a module that the compiler rejects.
     if (error instanceof InputError) return unknown(error.message);

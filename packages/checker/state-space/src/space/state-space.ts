@@ -135,6 +135,14 @@ export interface NextLabels {
   readonly labels: readonly Label[];
   /** The actions that may have other labels too. */
   readonly unenumerated: readonly { readonly action: string; readonly reason: string }[];
+  /** Finds more labels, outside the ranges that act as guards. Undefined without a TLA+ module. */
+  readonly outside?: (() => readonly OutsideLabel[]) | undefined;
+}
+
+/** A step that only a range in Next disables. A program must not take it, and may reject it by throwing. */
+export interface OutsideLabel extends Label {
+  /** The source of that range. */
+  readonly range: string;
 }
 
 /** What is known about a model that has no complete state graph. */

@@ -14,7 +14,7 @@ import {
   interruptible,
   listDroppedGuards,
   listUnnamedSteps,
-  listUnsentNames,
+  listUnsentValues,
   type NativeEvent,
   noColours,
   withEvents,
@@ -22,7 +22,6 @@ import {
 import {
   describeGrowth,
   type FileReference,
-  inOneLine,
   type ModelSettings,
   modelSettings,
   pathOf,
@@ -36,7 +35,7 @@ import { differenceText, tlcSideNames } from '../explain/format.js';
 import { eventAdvice } from './event-advice.js';
 import type { Explored, Failure } from './explain.js';
 import { firstDifference } from './first-difference.js';
-import { acceptedOutsideRanges } from './outside-ranges.js';
+import { decideLiveness } from './liveness.js';
 import {
   checkArguments,
   type EquivalenceOptions,
@@ -84,15 +83,17 @@ const timedOut = 'the check timed out. Raise "timeoutMs", or use smaller constan
 async function compare(
   reference: Reference,
   program: Program<unknown, NativeEvent>,
-  { maxStates, expired }: ModelSettings,
+  settings: ModelSettings,
   options: EquivalenceOptions,
 ): Promise<EquivalenceResult> {
   const { spec, compiled } = reference;
-  const checklist = exploredChecklist(spec, compiled, undefined, { waivesLiveness: true });
+  const { maxStates, expired } = settings;
+  const checklist = exploredChecklist(spec, compiled, undefined, { leavesTemporal: true });
+  const temporalFailures = await decideLiveness(checklist, reference, settings, options);
   decideExport(checklist, reference);
   listOutsideModel(checklist, reference);
 
-  const runner = new ProgramRunner(program);
+  const runner = new ProgramRunner(program, reference.outsideEvents);
   const search = new ProgramSearch(reference, runner, { maxStates, variants: options.variants });
   const explored = {
     reference,
@@ -117,7 +118,6 @@ async function compare(
     checklist.leaveUndecided(graphComparison, expired?.() === true ? timedOut : growthText(explored));
   else if (isRefinement) untaken = decideRefinement(checklist, explored);
   else decideEquivalence(checklist, explored, doubtful);
-  if (difference === undefined) interruptible(expired, () => listOutsideRanges(checklist, explored));
   if (search.found.skippedVariants) note(checklist, 'the other variants of the states', 'state-variants');
 
   const conclusion = concludeRun(checklist, 'equivalence', options);
@@ -134,6 +134,7 @@ async function compare(
   };
   const failures = [
     ...(await modelFailures(reference)),
+    ...temporalFailures,
     ...(difference === undefined ? [] : [{ ...difference, text: difference.text + advice }]),
   ];
   const events = (difference ?? failures.find((failure) => failure.events.length > 0))?.events ?? [];
@@ -211,7 +212,7 @@ function listOutsideModel(checklist: Checklist, reference: Reference): void {
   const { spec, engine, graph, events, unenumerated } = reference;
   listUnnamedSteps(checklist, { checks: spec });
   listDroppedGuards(checklist, { checks: spec }, 'no-helpers');
-  listUnsentNames(checklist, { checks: spec }, 'no-helpers', reference.labels);
+  listUnsentValues(checklist, { checks: spec }, 'no-helpers', reference.labels);
   for (const name of graph.hidden) note(checklist, `the variable ${name}`, 'hidden-by-option');
   for (const { name, reason } of uncomparedActions(reference))
     note(checklist, name, 'uncompared-action', reason);
@@ -225,13 +226,6 @@ function listOutsideModel(checklist: Checklist, reference: Reference): void {
 
 function note(checklist: Checklist, name: string, waiver: Remark, reason?: string): void {
   checklist.remark({ kind: 'transitions', name }, waiver, reason);
-}
-
-function listOutsideRanges(checklist: Checklist, explored: Explored): void {
-  for (const event of acceptedOutsideRanges(explored)) {
-    const reason = `the program accepts ${inOneLine(event)}. To forbid that, widen the range and add a guard to the action`;
-    note(checklist, `the parameters of ${event.type} that Next does not range over`, 'outside-range', reason);
-  }
 }
 
 /** The violations that do not depend on the program. */

@@ -46,6 +46,8 @@ export interface Reference {
   /** Every label that Next ranges over, starting with those of `graph` in their order, and the event of each. */
   readonly labels: readonly Label[];
   readonly events: readonly NativeEvent[];
+  /** The last of `events`: those outside a range that acts as a guard. */
+  readonly outsideEvents: ReadonlySet<NativeEvent>;
   readonly eventsOf: (labels: readonly Label[]) => readonly NativeEvent[];
   readonly unenumerated: NextLabels['unenumerated'];
 }
@@ -78,14 +80,16 @@ export async function openReference(
       : await openSpecification({ graph: options.graph, spec: file, cfg, libraries, expired });
   return interruptible(expired, () => {
     const tlc = exported && compareWithTlc(exported.graph(), withExportLabels(spec, model.compiled));
-    const { labels, unenumerated } = eventLabelsOfNext(spec, model.compiled.graph);
+    const { labels: inside, outside, unenumerated } = eventLabelsOfNext(spec, model.compiled.graph);
+    const labels = [...inside, ...(outside?.() ?? [])];
     const formals = new Map(model.engine.actions.map((action) => [action.name, action.formals]));
     const layout = new ValueLayout();
     const eventsOf: Reference['eventsOf'] = (some) =>
       nativeEvents(some, (action) => formals.get(action) ?? spec.formulas.actions.get(action), layout);
     const events = eventsOf(labels);
     assertUnambiguous(layout);
-    return { ...model, spec, tlc, labels, events, eventsOf, unenumerated };
+    const outsideEvents = new Set(events.slice(inside.length));
+    return { ...model, spec, tlc, labels, events, outsideEvents, eventsOf, unenumerated };
   });
 }
 

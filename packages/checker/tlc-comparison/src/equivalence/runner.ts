@@ -26,13 +26,16 @@ export interface Observed extends Identity {
 export class ProgramRunner {
   readonly interner: StateInterner = new StateInterner();
   readonly #program: Program<unknown, NativeEvent>;
+  readonly #outsideEvents: ReadonlySet<NativeEvent>;
   readonly #name: 'reduce' | 'successors';
   readonly #next: (state: unknown, event: NativeEvent) => unknown;
   #current: readonly [Observed] | undefined;
   /** Whether the state can be compared by reference. A snapshot or a getter may return new objects each time. */
   #hasStableParts = false;
 
-  constructor(program: Program<unknown, NativeEvent>) {
+  /** @param outsideEvents those that the specification does not have, so that throwing is a fair response */
+  constructor(program: Program<unknown, NativeEvent>, outsideEvents: ReadonlySet<NativeEvent>) {
+    this.#outsideEvents = outsideEvents;
     this.#program = program;
     this.#name = program.reduce === undefined ? 'successors' : 'reduce';
     this.#next = (program as Required<typeof program>)[this.#name].bind(program);
@@ -68,7 +71,8 @@ export class ProgramRunner {
     try {
       result = this.#next(state, copyOf(event));
     } catch (error) {
-      throw thrownBy(this.#name, error);
+      if (!this.#outsideEvents.has(event)) throw thrownBy(this.#name, error);
+      result = this.#name === 'reduce' ? state : [];
     }
     const isUnchanged = this.#name === 'reduce' && result === state;
     const successors = isUnchanged ? unchanged : this.#successorsIn(result);
