@@ -63,7 +63,7 @@ describe.each(Object.entries(frontEnds))('%s', (name, frontEnd) => {
     ['PROPERTY', "[][n' > n]_n", "[][n' # n + 2]_n"],
     ['PROPERTY', '[](n = 2 => [](n > 1))', '[](n = 2 => [](n < 4))'],
     ['PROPERTY', 'n = 0 => [](n > 0)', 'n = 1 => [](n > 0)'],
-    ['PROPERTY', '[](n = 2 => ([](n > 1) /\\ <>(n = 9)))', '[](n = 2 => ([](n < 4) /\\ <>(n = 9)))'],
+    ['PROPERTY', '[](n = 2 => ([](n > 1) /\\ <>(n = 9)))', '[](n = 2 => ([](n < 4) /\\ <>(n = 2)))'],
   ])('fails on %s %s, and passes %s', async (section, faulty, correct) => {
     expect(await check(withP(faulty), `${section} P`)).toMatch(/^diverges.*\bP\b/s);
     expect(await check(withP(correct), `${section} P`)).toBe('passed');
@@ -183,7 +183,7 @@ describe('assertEquivalent checks the temporal properties', () => {
 
   it('and doubts one that holds for lack of a fair behaviour', async () => {
     const vacuous = (options?: object) =>
-      outcome(check('<>(n = 9)', 'WF_n(Up)', 'CONSTRAINT Bound', options));
+      outcome(check('<>(n = 9)', 'WF_n(Next) /\\ SF_n(n = 1 /\\ Up)', 'CONSTRAINT Bound', options));
     expect(await vacuous()).toMatch(/^inconclusive.*allow no-fair-behaviour/s);
     expect(await vacuous({ allow: ['no-fair-behaviour'], deny: ['unused-allowance'] })).toBe('passed');
   });

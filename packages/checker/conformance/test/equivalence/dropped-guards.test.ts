@@ -98,13 +98,15 @@ it.each([
 ])('lists a range that is %s', async (_, range) => {
   const file = moduleWith(`Configure(u) == ${choice}\nNext == ${range} : Configure(u)`);
   expect(await listed(file)).toMatch(/^dropped-parameter: the guard u /);
-  expect(await listed(file, anyone, full)).toMatch(/^outside-range: the values outside u /);
+  expect(await outcome(listed(file, anyone, full))).toMatch(/^diverges.*Configure\("b", 1\)/);
+  expect(await listed(file, onlyAdmin, full)).toBe('');
 });
 
-it('lists a range that depends on another parameter', async () => {
+it('tests a range that depends on another parameter', async () => {
   const file = moduleWith(String.raw`Set(u, m) == mode' = m
 Next == \E u \in Users : \E m \in Allowed[u] : Set(u, m)`);
-  expect(await listed(file)).toMatch(/^outside-range: the values outside m \\in Allowed\[u\]/);
+  expect(await outcome(listed(file))).toMatch(/^diverges.*Set\("b", 1\)/);
+  expect(await listed(file, onlyAdmin)).toBe('');
 });
 
 it.each([
@@ -126,8 +128,6 @@ ${actions.includes('Next') ? '' : 'Next == Open'}`);
   const open = { initial: { mode: 0 }, reduce: () => ({ mode: 1 }) };
 
   it.each([
-    String.raw`Open == \E u \in (1..3) \ {2} : Act`,
-    String.raw`Open == \E u \in {i \in 1..3 : i > 2} : Act`,
     String.raw`Open == \E u \in SUBSET (Users \ {"b"}) : Act`,
     String.raw`Open == \E u \in 0..(2 + mode \div 2) : Act`,
     String.raw`Open(u) == Act
@@ -137,13 +137,20 @@ Next == Open("a")`,
     expect(await listed(file, open, ['Open(u)'])).toMatch(/^outside-range/);
   });
 
-  it.each([
-    String.raw`\E u \in Users \ {"b"} : Open(u)`,
-    String.raw`\E u \in 0..(2 + mode \div 2) : Open(u)`,
-    'Open("a")',
-  ])('is listed without the option too, for %s', async (next) => {
-    expect(await listed(door(`Open(u) == Act\nNext == ${next}`), open)).toMatch(/^outside-range/);
-  });
+  it.each([String.raw`\E u \in 0..(2 + mode \div 2) : Open(u)`, 'Open("a")'])(
+    'is listed without the option too, for %s',
+    async (next) => {
+      expect(await listed(door(`Open(u) == Act\nNext == ${next}`), open)).toMatch(/^outside-range/);
+    },
+  );
+
+  it.each([String.raw`(1..3) \ {2}`, String.raw`{i \in 1..3 : i > 2}`])(
+    'is tested if it is %s',
+    async (range) => {
+      const file = door(String.raw`Open == \E u \in ${range} : Act`);
+      expect(await outcome(listed(file, open, ['Open(u)']))).toMatch(/^diverges.*is outside the range u /s);
+    },
+  );
 
   it.each(['Users', '1..3', 'SUBSET Users'])('is not listed if it is %s', async (range) => {
     expect(await listed(door(String.raw`Open == \E u \in ${range} : Act`), open, ['Open(u)'])).toBe('');

@@ -31,12 +31,10 @@ Next == Assign`);
     expect(await check(file, (agent) => (agent === 'x' ? 'y' : undefined))).toMatch(/^diverges/);
   });
 
-  it('is listed with the names that its range never has', async () => {
+  it('is sent with the names that its range never has', async () => {
     const file = desk(String.raw`Assign == \E agent \in online : Give(agent)`);
     expect(await check(file, (agent) => (agent === 'x' ? agent : undefined))).toBe('passed');
-    expect(console.warn).toHaveBeenCalledWith(
-      expect.stringContaining('warning outside-range: the event Assign with agent in {"y"}'),
-    );
+    expect(await check(file, (agent) => agent)).toMatch(/^diverges.*Assign\("y"\)/);
   });
 
   it('takes any value of its constant range in a step that does not choose it', async () => {

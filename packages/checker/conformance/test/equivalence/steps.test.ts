@@ -211,9 +211,13 @@ describe('the checks of the module', () => {
     ).toMatch(expected);
   });
 
-  it('leaves liveness to the model checker, but does not pass a conjunct that it cannot apply', async () => {
-    const body = String.raw`${counterModule} Top == <>(n = 3) Spec == Init /\ [][Next]_n /\ (n = 0 => [](n < 2))`;
-    const { unchecked, properties } = await assertEquivalent(writeModule(body, 'PROPERTY Top'), counter);
+  it('claims no liveness for a refinement, and does not pass a conjunct that it cannot apply', async () => {
+    const body = String.raw`${counterModule} Top == <>(n = 1) Fair == Init /\ [][Next]_n /\ WF_n(Up) Spec == Init /\ [][Next]_n /\ (n = 0 => [](n < 2))`;
+    const { unchecked, properties } = await assertEquivalent(
+      writeModule(body, 'SPECIFICATION Fair PROPERTY Top'),
+      counter,
+      { mode: 'refinement' },
+    );
     expect([unchecked.map(({ name }) => name), properties]).toEqual([['Top'], []]);
     expect(await outcome(assertEquivalent(writeModule(body, 'SPECIFICATION Spec'), counter))).toMatch(
       /^inconclusive.*conjunct/s,
@@ -280,7 +284,7 @@ it("fails if TLC's graph differs from the module that the program matches", asyn
   expect(await withGraphUpTo(2)).toMatch(/^diverges.*the module allows the step Add, but TLC does not/);
 });
 
-it('lists an accepted parameter that only the range in Next forbids', async () => {
+it('fails on an accepted parameter that only the range in Next forbids', async () => {
   const module = writeModule(String.raw`VARIABLE n Init == n = 0 Reset(u) == n' = 0 Raise(u) == n' = 1
 Next == (\E u \in {"admin", "guest"} : Reset(u)) \/ \E u \in {"admin"} : Raise(u)`);
   const check = (admins: unknown[]) =>
@@ -288,10 +292,8 @@ Next == (\E u \in {"admin", "guest"} : Reset(u)) \/ \E u \in {"admin"} : Raise(u
       initial: { n: 0 },
       reduce: ({ n }, { type, u }) => ({ n: type === 'Reset' ? 0 : admins.includes(u) ? 1 : n }),
     });
-  expect((await check(['admin'])).unchecked).toMatchObject([{ waiver: 'outside-range' }]);
-  expect((await check(['admin', 'guest'])).unchecked[1]?.reason).toContain(
-    "accepts { type: 'Raise', u: 'guest' }",
-  );
+  expect((await check(['admin'])).unchecked).toEqual([]);
+  expect(await outcome(check(['admin', 'guest']))).toMatch(/^diverges.*takes the step Raise\("guest"\)/);
   expect(await outcome(check([]))).toContain('events are Reset(u), Raise(u).');
 });
 

@@ -5,6 +5,7 @@ import type { Label } from '@synod/spec';
 import {
   entriesOf,
   type NativeEvent,
+  type OutsideLabel,
   type StateValues,
   shownConjuncts,
   stateValues,
@@ -126,7 +127,9 @@ function requiredResults({ graph }: Reference, node: number, label: number): num
 }
 
 /** Explains a step that satisfies the action's definition, but that the model lacks. */
-function allowedElsewhereText({ spec }: Reference, { key: label, action, parameters }: Label): string {
+function allowedElsewhereText({ spec }: Reference, step: Label | OutsideLabel): string {
+  const { key: label, action, parameters } = step;
+  if ('range' in step) return `${label} is outside the range ${step.range}, which acts as a guard.`;
   const guards = spec.events?.guardsOnAdded(action) ?? [];
   if (guards.length > 0)
     return `${action} itself allows this step, but not a guard around it: ${guards.join(', ')}`;

@@ -1,8 +1,9 @@
 // A program with the steps of a module has its behaviours too. So the model checker decides the temporal properties.
-import type { Checklist, RemarkOptions } from '@synod/checklist/internal';
+import type { Checklist } from '@synod/checklist/internal';
 import type { Trace } from '@synod/explorer';
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import type { Failure } from './explain.js';
+import type { EquivalenceOptions } from './program.js';
 import type { Reference } from './reference.js';
 
 /** Decides the properties that the comparison of steps has left open, and returns the violation, if any. */
@@ -10,7 +11,7 @@ export async function decideLiveness(
   checklist: Checklist,
   reference: Reference,
   { expired }: ModelSettings,
-  { allow }: RemarkOptions,
+  { allow, mode }: EquivalenceOptions,
 ): Promise<readonly Failure[]> {
   const { spec, compiled } = reference;
   const open = checklist.pending('property');
@@ -33,8 +34,15 @@ export async function decideLiveness(
     deadline: expired?.at,
   });
   checklist.addUnchecked(conclusion.unchecked.filter(({ kind }) => kind === 'property'));
-  for (const check of conclusion.passed.filter(({ kind }) => kind === 'property'))
-    checklist.pass(check, { unit: 'states', count: compiled.graph.size });
+  for (const check of conclusion.passed.filter(({ kind }) => kind === 'property')) {
+    if (mode === 'refinement')
+      checklist.remark(
+        check,
+        'option',
+        'the module has it, but a refinement may omit the steps that it needs',
+      );
+    else checklist.pass(check, { unit: 'states', count: compiled.graph.size });
+  }
   for (const check of conclusion.violated) {
     checklist.add(check);
     checklist.fail(check);
