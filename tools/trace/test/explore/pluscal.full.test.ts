@@ -225,13 +225,13 @@ describe.skipIf(tlc === undefined)('synod translate', () => {
     };
     const cwd = directory(files);
     const { status, stderr } = await synod(['translate', ...Object.keys(files)], { cwd });
-    expect(stderr).toMatch(/Door.tla: .*--force\n.*Till.tla:9:/);
+    expect(stderr).toMatch(/Door.tla: .*--force\n.*Till.tla:9:[^]*Bare.tla: .*no checksum.*--force/);
     const translated = expect.stringMatching(
       /chksum\(tla\) = "\w{4,}"[^]*open' = open \+ 2[^]*open' = open - 1/,
     );
-    expect([status, contents(cwd)]).toEqual([2, { ...files, 'Bare.tla': translated }]);
-    expect((await synod(['translate', '--force', 'Door.tla'], { cwd })).status).toBe(0);
-    expect(contents(cwd)).toMatchObject({ 'Door.tla': translated });
+    expect([status, contents(cwd)]).toEqual([2, files]);
+    expect((await synod(['translate', '--force', 'Door.tla', 'Bare.tla'], { cwd })).status).toBe(0);
+    expect(contents(cwd)).toMatchObject({ 'Door.tla': translated, 'Bare.tla': translated });
   });
 });
 

@@ -9,7 +9,8 @@ import { runTranslator, type TranslateOptions, unavailableReason } from './trans
 
 /** The state of a module's translation, and the module's text with a new one. */
 export type ModuleTranslation =
-  { readonly was: 'current' } | { readonly was: 'missing' | 'stale' | 'edited'; readonly text: string };
+  | { readonly was: 'current' }
+  | { readonly was: 'missing' | 'stale' | 'edited' | 'unverified'; readonly text: string };
 
 /** The translator fills in the checksums of a marker, but adds none to a marker that it did not write. */
 const bareMarker = /(?<=^[ \t]*\\\* BEGIN TRANSLATION)[ \t]*$/m;
@@ -61,6 +62,7 @@ export async function translateModule(
   const fresh = spliceTranslation(source, output).text;
   if (fresh === text) return { was: 'current' };
   if (translation === undefined || isBlank(translation)) return { was: 'missing', text: fresh };
+  if (translation.tlaChecksum === undefined) return { was: 'unverified', text: fresh };
   return { was: isEdited(translation) ? 'edited' : 'stale', text: fresh };
 }
 

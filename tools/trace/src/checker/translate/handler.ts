@@ -16,6 +16,8 @@ const states = {
   missing: 'the algorithm has no translation',
   stale: 'the translation does not match the algorithm',
   edited: 'the translation was edited after it was generated',
+  unverified:
+    'the translation does not match the algorithm, and has no checksum to show that it was not edited',
 } as const;
 
 const onDownload = (status: string): void => console.error(`synod: ${status}`);
@@ -47,8 +49,8 @@ async function translateFile(file: string, { check, force }: TranslateFlags): Pr
     console.log(`${file}: ${states[result.was]}`);
     return 1;
   }
-  if (result.was === 'edited' && force !== true)
-    throw new InputError('pluscal', `${states.edited}. To discard the edits, pass --force`, { file });
+  if ((result.was === 'edited' || result.was === 'unverified') && force !== true)
+    throw new InputError('pluscal', `${states[result.was]}. To discard it, pass --force`, { file });
   if (!bytes.equals(await readModule(file)))
     throw new InputError('pluscal', 'the file changed while it was being translated', { file });
   await editFile(file, withChangedLines(bytes, text, result.text));
