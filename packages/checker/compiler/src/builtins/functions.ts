@@ -7,7 +7,7 @@ import { fromTree } from '../trees/store.js';
 import { spliceTree, treeItem } from '../trees/tree.js';
 import { treeAppend, treeConcat, treeMerge, treeSubsequence, unlessFailing } from '../trees/updates.js';
 import { warn } from '../values/context.js';
-import { fail, rejectValues, requireInteger } from '../values/errors.js';
+import { fail, failAtLimit, rejectValues, requireInteger } from '../values/errors.js';
 import { show } from '../values/format.js';
 import {
   domainOf,
@@ -33,12 +33,12 @@ import { recordScan, scanItems } from '../values/scans.js';
 import {
   type ConcreteValue,
   type InternedValue,
-  infiniteSet,
   isFunction,
   isLazy,
   isString,
   isTuple,
   LazyFunction,
+  LazySet,
   type Shape,
   type Tree,
   type Value,
@@ -238,7 +238,10 @@ export const functionOperations: Operations = {
   Seq: pure.unary((base, span) => {
     const set = requireSet('Seq', base, span);
     const has = (value: Value, at: Span): boolean => allValuesIn(value as InternedValue, set, at);
-    return infiniteSet(() => `Seq(${show(set)})`, isTuple, has);
+    const size = (): number => (sizeOf(set) === 0 ? 1 : sizeOf(set) * Infinity);
+    const enumerate = (): readonly ConcreteValue[] =>
+      size() === 1 ? [tupleOf([])] : failAtLimit(span, 'enumeration', `cannot enumerate Seq(${show(set)})`);
+    return new LazySet({ name: () => `Seq(${show(set)})`, size, isComparable: isTuple, has, enumerate });
   }),
   Len: pure.unary((value, span) => sequenceTree(value)?.size ?? itemsOf('Len', value, span).length),
   '\\o': pure.binary((left, right, span) => {

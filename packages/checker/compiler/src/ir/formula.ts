@@ -151,6 +151,8 @@ type Kinds =
 type Update = {
   readonly path: readonly Formula[];
   readonly old: Local;
+  /** Whether the source primes `@`. Then `value` has the entry in its place. */
+  readonly isOldPrimed?: true;
   readonly value: Formula;
 };
 

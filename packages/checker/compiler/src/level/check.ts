@@ -232,6 +232,7 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
   if (type === 'lambda') return operatorArgument(expression, expression.parameters.length, env).body();
   if (type === 'old' && !env.names.has('@'))
     throw errorAt(span, '`@` is allowed only inside EXCEPT: elsewhere, write the name of the variable');
+  if (type === 'old') return env.names.get('@') as LevelInfo;
   const isTemporal = type === 'opaque' && isTemporalConstruct(expression);
   const bound: LevelInfo = isTemporal ? { ...constantLevel, level: 1, cause: span } : constantLevel;
   const names = type === 'except' ? ['@'] : boundBy(expression);
@@ -240,15 +241,13 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
   if (type !== 'except') checkNoShadowing(names, span, env, allBounds);
   const inner = bind(env, names, () => bound);
   const body = binderBody(expression);
-  const levels = subexpressions(expression).map((part) => {
-    const isInScope =
-      type === 'except' ? expression.updates.some(({ value }) => value === part) : part === body;
-    return requireLevel(
-      levelOf(part, isInScope ? inner : env),
-      part.span,
-      ...maxLevelOfPart(part, expression),
-    );
-  });
+  const levels: LevelInfo[] = [];
+  for (const part of subexpressions(expression)) {
+    // `@` stands for an entry of the function after the earlier updates.
+    const isUpdate = type === 'except' && expression.updates.some(({ value }) => value === part);
+    const scope = isUpdate ? bind(env, names, () => highestLevel(levels)) : part === body ? inner : env;
+    levels.push(requireLevel(levelOf(part, scope), part.span, ...maxLevelOfPart(part, expression)));
+  }
   if (type === 'conjunction' || type === 'disjunction') {
     checkJunction(type === 'conjunction' ? '/\\' : '\\/', levels, span);
   } else if (type === 'all' || type === 'exists') {

@@ -1,4 +1,5 @@
 import { operations } from '../builtins/table.js';
+import { contains, StaticAnalysis } from '../ir/analysis.js';
 import {
   angleAction,
   applyToConstant,
@@ -14,6 +15,7 @@ import {
   newLocal,
   specialForms,
 } from '../ir/formula.js';
+import { substitute } from '../ir/substitute.js';
 import { catchStackOverflow, errorAt, unsupportedAt } from '../parse/errors.js';
 import {
   type Application,
@@ -131,13 +133,36 @@ function lowerBinding(expression: Binder, env: Environment): Formula {
   return { op: type === 'all' ? 'forall' : type, bounds, body, span };
 }
 
-function lowerExcept({ function: f, updates, span }: Except, env: Environment): Formula {
-  const lowered = updates.map(({ path, value }) => {
-    const old = newLocal(env.lowering, '@');
-    const newValue = env.lowering.lower(value, withLocals(env, [old]));
-    return { path: path.map((step) => env.lowering.lower(step, env)), old, value: newValue };
+function lowerExcept(except: Except, env: Environment): Formula {
+  const { function: f, updates, span } = except;
+  const { lowering } = env;
+  const lowered = updates.map(({ path, value }, index) => {
+    const old = newLocal(lowering, '@');
+    let newValue = lowering.lower(value, withLocals(env, [old]));
+    // Every evaluator binds `@` to a value, which has no next state, so a primed one is written out.
+    const isOldPrimed = isPrimedIn(newValue, old);
+    if (isOldPrimed) {
+      const entry = path.reduce<Expression>(
+        (inner, argument) => ({ type: 'index', function: inner, argument, span }),
+        index === 0 ? f : { ...except, updates: updates.slice(0, index) },
+      );
+      newValue = substitute(newValue, new Map([[old, lowering.lower(entry, env)]]), lowering);
+    }
+    return {
+      path: path.map((step) => lowering.lower(step, env)),
+      old,
+      value: newValue,
+      ...(isOldPrimed && { isOldPrimed }),
+    };
   });
-  return { op: 'except', function: env.lowering.lower(f, env), updates: lowered, span };
+  return { op: 'except', function: lowering.lower(f, env), updates: lowered, span };
+}
+
+function isPrimedIn(formula: Formula, local: Local): boolean {
+  if (!contains(formula, ({ op }) => op === 'prime' || op === 'unchanged')) return false;
+  // The shared analysis must not cache a recursive definition that is still being lowered.
+  const analysis = new StaticAnalysis();
+  return analysis.free(formula).has(local) && analysis.isPrimed(local);
 }
 
 /** Lowers an application of a local, of a name in the module's scope, or of a built-in operator. */

@@ -75,9 +75,14 @@ function buildApplication({ name, form }: Operator, operands: readonly Expressio
     : { type, bulleted: false, items: operands, span };
 }
 
+const setPrefixes: ReadonlyMap<string, number> = new Map(Object.entries({ SUBSET: 8, UNION: 8, DOMAIN: 9 }));
+
 /** Whether the right operand of `leftOperator` ends at the next operator. */
 function endsOperand(leftOperator: Operator | undefined, operator: Operator, cursor: TokenCursor): boolean {
   if (leftOperator === undefined || leftOperator.high < operator.low) return false;
+  // TLC 1.8.0 lowered these precedences. It rejects `SUBSET S \cup T`, which keeps its earlier meaning here, as `...` does.
+  if (operator.low > (setPrefixes.get(leftOperator.name) ?? Infinity) && operator.name !== '...')
+    return false;
   const isChain = leftOperator === operator && operator.associative;
   if (leftOperator.low <= operator.high && !isChain) throw precedenceError(leftOperator, operator, cursor);
   return true;

@@ -232,7 +232,7 @@ export function sequenceSet(encoding: Encoding, range: SetValue): SetValue {
   const shapes: SetValue['shapes'] = () => [
     { kind: 'sequence', range: joinShapes(encoding, range.shapes()) },
   ];
-  return higherOrderSet(encoding, { shapes, has }, () => false);
+  return higherOrderSet(encoding, { shapes, has }, () => every(encoding, range, () => false));
 }
 
 /** `{n \in Nat : DOMAIN f = 1..n}`, which has at most one element. */

@@ -97,5 +97,8 @@ export function functions(from: Operand, to: Operand): Lazy {
 
 export function sequences(of: Operand): Lazy {
   const set = asSet(of);
-  return new Lazy(Infinity, (value) => (isSequence(value) ? valuesIn(value, set) : unlike(value)));
+  // `Seq({})` is finite, and left to the ordinary engine.
+  return new Lazy(set.size > 0 ? Infinity : Number.NaN, (value) =>
+    isSequence(value) ? valuesIn(value, set) : unlike(value),
+  );
 }
