@@ -106,4 +106,5 @@ const githubRelease: TlcRelease = {
   file: 'tla2tools-1.7.4.jar',
 };
 
-export const releases: readonly TlcRelease[] = [mavenRelease, githubRelease];
+/** Newest first. */
+export const releases: readonly TlcRelease[] = [githubRelease, mavenRelease];
