@@ -380,6 +380,9 @@ importers:
       '@synod/compiler':
         specifier: workspace:*
         version: link:../compiler
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../explorer
       '@synod/options':
         specifier: workspace:*
         version: link:../../shared/options

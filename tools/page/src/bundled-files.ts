@@ -111,7 +111,8 @@ export class BundledContent {
     const { root: userRoot, cfg } = rootModule(modules, cfgs);
     if (userRoot !== undefined) {
       const openedModules = Object.fromEntries(modules.map(({ name, text }) => [name, text]));
-      return { root: userRoot, files: { ...specs, ...openedModules }, cfg: cfg?.text ?? '' };
+      const own = Object.keys(openedModules);
+      return { root: userRoot, files: { ...specs, ...openedModules }, own, cfg: cfg?.text ?? '' };
     }
     const cfgRoot = cfg?.name.replace(/\.cfg$/, '');
     if (cfg !== undefined && `${cfgRoot}.tla` in specs)

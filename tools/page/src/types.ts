@@ -9,6 +9,8 @@ export interface ModelSource {
   /** The name of the root module, without `.tla`. */
   readonly root: string;
   readonly files: { readonly [file: string]: string };
+  /** The modules that the user opened. If set, the other files are bundled ones, which the cfg file must ask for. */
+  readonly own?: readonly string[];
   /** The contents of the cfg file. */
   readonly cfg: string;
   /**

@@ -7,6 +7,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { observedRun } from '../src/run/given-run.js';
 import { sharingTexts, withSharedTexts } from '../src/shared-texts.js';
+import { withModel } from '../src/worker/load.js';
 import { validatePaxosRun } from '../src/worker/paxos-kit.js';
 import { libraryOf } from '../src/workspace/library.js';
 import { linkTo, parseAddress, placeOfFiles, workspaceAt } from '../src/workspace/link.js';
@@ -26,6 +27,28 @@ const edited = (root: string, file: string): Workspace => {
   return newWorkspace({ ...source, files: { ...source.files, [file]: `\\* edited\n${source.files[file]}` } });
 };
 const executions = join(import.meta.dirname, '../../../traces/executions');
+
+describe("a bundled module in the user's model", () => {
+  const model = (cfg: string) => ({
+    'Mine.tla': '---- MODULE Mine ----\nEXTENDS Voting\n====',
+    'Mine.cfg': cfg,
+  });
+  const copies = Object.fromEntries(
+    ['Voting.tla', 'Consensus.tla'].map((name) => [name, start.source.files[name] ?? '']),
+  );
+  it.each([
+    ['is missing', [model('')], 'synod: bundled Voting'],
+    ['is used on request', [model('\\* synod: bundled Voting')], 'loaded'],
+    ['can be opened later', [model(''), copies], 'loaded'],
+    ['can be opened earlier', [copies, model('')], 'loaded'],
+  ])('%s, also behind a link', async (_, groups, expected) => {
+    const opened = opening(...groups);
+    for (const { source } of [opened, follow(linkTo('logs', opened, library))]) {
+      expect(source.root).toBe('Mine');
+      expect(await withModel(source, () => 'loaded').catch(String)).toContain(expected);
+    }
+  });
+});
 
 describe('a link', () => {
   it('carries any run, switches and expressions, with the files', async () => {

@@ -13,8 +13,8 @@ interface UserExpression {
   readonly text: string;
   /** Takes the place of the file name in locations. */
   readonly label: string;
-  /** 0 for a constant, 1 if it may read a state, and 2 if it may read the next one. */
-  readonly maxLevel: 0 | 1 | 2;
+  /** 0 for a constant, 1 if it may read a state, 2 if it may read the next one, and 3 if it may be temporal. */
+  readonly maxLevel: 0 | 1 | 2 | 3;
 }
 
 const levelRemedies = {

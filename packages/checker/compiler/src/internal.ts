@@ -70,6 +70,7 @@ export { type Guard, withoutGuards } from './refinement/guards.js';
 export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';
 export type { StepValues } from './refinement/step-values.js';
 export { link } from './resolve/link.js';
+export { cachedParser, isImplementedModule, loadModulesWith } from './resolve/load-modules.js';
 export { standardModules } from './resolve/standard-modules.js';
 export type { SharedSearchOptions } from './search/beside-walks.js';
 export { runTimeSliced } from './search/deadline.js';

@@ -13,7 +13,7 @@ function check(modules: Record<string, string>, cfg: string): Promise<CheckResul
   const dir = mkdtempSync(join(tmpdir(), 'synod-refinement-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   for (const [name, text] of Object.entries(modules)) writeFileSync(join(dir, `${name}.tla`), text);
-  writeFileSync(join(dir, 'M.cfg'), `${cfg} CHECK_DEADLOCK FALSE`);
+  writeFileSync(join(dir, 'M.cfg'), `\\* synod: bundled Voting\n${cfg} CHECK_DEADLOCK FALSE`);
   return checkModel(join(dir, 'M.tla'));
 }
 
@@ -116,21 +116,6 @@ it('breaks a tie by the arguments of the concrete step', async () => {
     Spec == x = 2 /\\ [][\\E i \\in {1, 2} : Pass(i)]_x\nR == x = 2 /\\ [][\\E i \\in {1, 2} : Safe(i)]_x`;
   const { counterexample } = await check({ M: module('M', body) }, 'SPECIFICATION Spec PROPERTY R');
   expect(counterexample?.abstractStep?.action).toBe('Safe(2)');
-});
-
-describe('bundled modules', () => {
-  const cfg =
-    'CONSTANTS Value = {v} Acceptor = {a} Quorum = {{a}} Ballot = {0} SPECIFICATION Spec INVARIANT Inv';
-  const M = module('M', 'EXTENDS Voting');
-  it.each([
-    ['are reported', { M }, ['Consensus', 'Voting']],
-    ["instantiate the user's file", { M, Consensus: spec('Consensus.tla') }, ['Voting']],
-    ['yield to a module further down in the file', { M: M + spec('Voting.tla') }, ['Consensus']],
-  ])('%s', async (_, modules, bundled) => {
-    const { verdict, warnings } = await check(modules, cfg);
-    expect(verdict).toBe('holds');
-    expect(warnings).toEqual(bundled.map((name) => expect.stringContaining(`bundled module ${name}`)));
-  });
 });
 
 const paxosCfg = (quorums = '{a, b}, {a, c}, {b, c}'): string =>

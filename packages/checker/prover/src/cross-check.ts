@@ -25,12 +25,12 @@ interface Sample {
 const limits = { maxStates: 1000, maxTransitions: 5000 };
 
 /** The time for all claims of a module. A proof may take a moment where one evaluation takes hours. */
-const budgetMs = 20_000;
+export const budgetMs = 20_000;
 
 const skipped = (reason: string): CrossCheckResult => ({ kind: 'skipped', reason });
 
 /** A partial search must not overwrite what a model check has written. */
-const mayWriteFiles = ({ isBuiltIn, lines }: Module): boolean =>
+export const mayWriteFiles = ({ isBuiltIn, lines }: Module): boolean =>
   isBuiltIn !== true && lines.some((line) => /Serialize\s*\(|CSVWrite/.test(line));
 
 export class CrossChecker {

@@ -9,7 +9,7 @@ import {
   uncheckedLines,
 } from '@synod/checklist/internal';
 import { checklistFor, librariesOf, lowerTheory, syntaxWarnings } from '@synod/compiler/internal';
-import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
+import { loadSpecification, modelConfig, openConfig } from '@synod/compiler/node/internal';
 import { type Config, InputError } from '@synod/tla';
 import { counted } from '@synod/tla/internal';
 import { provePolicy, theoremCheck } from './checklist.js';
@@ -54,21 +54,26 @@ export async function proveModule(
   validateOptions(options);
   const deadline = createDeadline(options);
   const limits = { signal: options.signal, deadline: deadline.at };
+  const purpose = options.infer === true ? ', which invariant inference needs to build a small model' : '';
+  const cfgFile = openConfig(spec, options.cfg, `the cfg file${purpose}`);
   const { file, root, modules } = await loadSpecification(spec, {
+    cfgFile,
     libraries: librariesOf(options),
     ...limits,
   });
   const source = { modules, root, theory: lowerTheory(modules, root) };
   const tasks = await selectTasks(source, options);
-  const model = await findConfig(file, source, options);
+  const model = await findConfig(cfgFile, source, options);
   const config = model instanceof InputError ? undefined : model;
   // The ASSUMEs are premises of every theorem, so they are not checks.
   const checklist = checklistFor({ modules, config, assumptions: [] }, provePolicy);
   for (const { name } of tasks) checklist.add(theoremCheck(root, name));
   const isWhole = (options.theorems ?? options.invariants) === undefined;
-  if (isAlone && isWhole) listImportedTheorems(checklist, source);
+  if (isAlone && isWhole) listImportedTheorems(checklist, source, tasks);
   const crossCheck = model && (await createCrossCheck(source, model, options));
-  const [hints, recorded]: [Hints, Hints] = [await loadHints(file), new Map()];
+  const hintFiles = [...new Set(tasks.map(({ span }) => span.file).toReversed()).add(file)];
+  const hints: Hints = new Map((await Promise.all(hintFiles.map(loadHints))).flatMap((some) => [...some]));
+  const recorded: Hints = new Map();
   const solver = createSolver(deadline);
   let theorem = '';
   const onProgress = (done: number, total: number): void => options.onProgress?.({ theorem, done, total });
@@ -86,7 +91,7 @@ export async function proveModule(
     theorem = task.name;
     onProgress(0, 0);
     const result = await proveTheorem(
-      { session, checklist, inferenceConfig, crossCheck: checkClaim },
+      { session, checklist, config, inferenceConfig, crossCheck: checkClaim },
       task,
       claims,
     );
@@ -103,10 +108,7 @@ export async function proveModule(
   } finally {
     await solver.close();
   }
-  const isPartial =
-    tasks.length !== source.theory.theorems.length ||
-    options.invariants !== undefined ||
-    deadline.signal.aborted;
+  const isPartial = !isWhole || deadline.signal.aborted;
   if (options.record === true) await saveHints(file, isPartial ? new Map([...hints, ...recorded]) : recorded);
   const warnings = [...syntaxWarnings(modules), ...session.warnings];
   const judged = [
@@ -118,15 +120,14 @@ export async function proveModule(
 
 /** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */
 async function findConfig(
-  file: string,
+  { file, read }: ReturnType<typeof openConfig>,
   { modules, root }: Source,
   { cfg, constant, infer }: ProveOptions,
 ): Promise<Config | InputError | undefined> {
   const isRequired = infer === true || cfg !== undefined || Boolean(constant?.length);
-  if (!isRequired && !existsSync(file.replace(/\.tla$/i, '.cfg'))) return undefined;
-  const description = `the cfg file${infer === true ? ', which invariant inference needs to build a small model' : ''}`;
+  if (!isRequired && !existsSync(file)) return undefined;
   try {
-    return (await loadConfig(file, cfg, description, { modules, root, constant })).config;
+    return modelConfig(await read(), file, { modules, root, constant }).config;
   } catch (error) {
     if (isRequired || !(error instanceof InputError)) throw error;
     return error;

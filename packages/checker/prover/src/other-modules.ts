@@ -13,9 +13,10 @@ import { claimsOf, proveTheorem } from './theorem.js';
 /** A library of lemmas has hundreds. */
 const maxNamedTheorems = 5;
 
-/** Lists the theorems of other modules. No proof relies on them. */
-export function listImportedTheorems(checklist: Checklist, { theory }: Source): void {
+/** Lists the theorems of instantiated modules and of libraries. No proof relies on them. */
+export function listImportedTheorems(checklist: Checklist, { theory }: Source, tasks: readonly Task[]): void {
   for (const [module, names] of theory.importedTheorems) {
+    if (tasks.some((task) => task.extended === module)) continue;
     const which =
       names.length > maxNamedTheorems
         ? `${names.length} theorems`

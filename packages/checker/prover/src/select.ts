@@ -1,6 +1,8 @@
+import { existsSync, realpathSync } from 'node:fs';
 import type { Formula } from '@synod/compiler';
-import { builtin, type Theorem } from '@synod/compiler/internal';
+import { builtin, isImplementedModule, type Theorem } from '@synod/compiler/internal';
 import { InputError } from '@synod/tla';
+import { bundledFile } from '@synod/tla/node/internal';
 import type { Source } from './diagnose.js';
 import type { ProveOptions } from './options.js';
 
@@ -19,7 +21,17 @@ export const oneLine = (text: string): string =>
 
 export function taskOf(theorem: Theorem): Task {
   const statement = oneLine(theorem.span.text).replace(/^\w+ (?:\w+ ?== ?)?/, '');
-  return { ...theorem, name: theorem.name ?? `line ${theorem.span.line}`, statement };
+  const prefix = theorem.extended === undefined ? '' : `${theorem.extended}!`;
+  return { ...theorem, name: theorem.name ?? `${prefix}line ${theorem.span.line}`, statement };
+}
+
+/** Synod's own modules and TLAPS's libraries have their proofs elsewhere, even in a directory of `libraries`. */
+async function isOwn({ extended, span }: Theorem): Promise<boolean> {
+  if (extended === undefined) return true;
+  const bundled = bundledFile(`${extended}.tla`);
+  const isBundled =
+    bundled !== undefined && existsSync(span.file) && realpathSync(span.file) === realpathSync(bundled);
+  return !isBundled && !(await isImplementedModule(extended));
 }
 
 /** Returns a task for each selected theorem, or for each requested invariant. @throws InputError for an unknown name */
@@ -30,7 +42,8 @@ export async function selectTasks(
   const place = { file: modules.get(root)?.file };
   const { invariants, theorems: names } = options;
   if (invariants === undefined) {
-    const all = theory.theorems.map(taskOf);
+    const all: Task[] = [];
+    for (const theorem of theory.theorems) if (await isOwn(theorem)) all.push(taskOf(theorem));
     const unknown = names?.find((name) => !all.some((task) => task.name === name));
     if (unknown !== undefined) {
       const available = all.map(({ name }) => name).join(', ') || 'none';

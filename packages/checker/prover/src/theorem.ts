@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Check, Checklist } from '@synod/checklist/internal';
-import type { Span } from '@synod/compiler';
-import type { Theory } from '@synod/compiler/internal';
+import type { Formula, Span } from '@synod/compiler';
+import { contains, type Theory } from '@synod/compiler/internal';
 import type { Config } from '@synod/tla';
 import { recordOutcome, theoremCheck } from './checklist.js';
 import type { CrossCheckResult, ProvableClaim } from './cross-check.js';
@@ -11,6 +11,7 @@ import { proveByInference } from './infer/infer.js';
 import { type Claim, splitTheorem } from './proof/claim.js';
 import { isConstantLevel } from './proof/conjuncts.js';
 import { implicitAssumptions } from './proof/constants.js';
+import { refuteLiveness } from './refute-liveness.js';
 import type { TheoremResult } from './result.js';
 import { oneLine, type Task } from './select.js';
 import { describeUnsupported, type SafetyClaim, type Session } from './session.js';
@@ -21,6 +22,8 @@ export interface TheoremContext {
   readonly checklist: Checklist;
   /** The model that inference samples. Undefined without the `infer` option. */
   readonly inferenceConfig: Config | undefined;
+  /** The model that may refute liveness. */
+  readonly config?: Config | undefined;
   /** Evaluates the claim with this index on the model of the cfg file. Undefined if there is none. */
   readonly crossCheck: ((index: number) => CrossCheckResult) | undefined;
 }
@@ -65,6 +68,13 @@ export async function proveTheorem(
     results.push(result);
     if (claim.kind === 'safety' && result.outcome === 'proved') session.provedClaims.push(claim);
   }
+  const skipped = claims.filter((claim) => claim.kind === 'liveness');
+  for (const claim of new Map(skipped.map((part) => [part.conclusion, part])).values()) {
+    if (context.config === undefined || task.isSequent || isInInstance(claim.conclusion, task)) break;
+    const { signal } = session.options.solver.deadline;
+    const refutation = await refuteLiveness(session.source, context.config, claim, signal);
+    if (refutation !== undefined) results.push(refutation);
+  }
   const [worst = { outcome: 'unknown', reason: 'The theorem states nothing.' }] = (
     ['failed', 'unknown', 'proved', 'not attempted'] as const
   ).flatMap((outcome) => results.filter((result) => result.outcome === outcome));
@@ -73,7 +83,6 @@ export async function proveTheorem(
     const reason = `${claims.map(({ span }) => describeSpan(span)).join(', ')} is a state predicate, so it was proved only in the initial states. Put [] before it to prove an invariant`;
     checklist.remark(whole, 'initial-states-only', reason);
   }
-  const skipped = claims.filter(({ kind }) => kind === 'liveness');
   const inferred = results.flatMap((result) => result.inferred ?? []);
   return {
     name: task.name,
@@ -88,6 +97,16 @@ export async function proveTheorem(
     seconds: Math.round(performance.now() - start) / 1000,
   };
 }
+
+/** The text of such a formula means something else in the root module. */
+const isInInstance = ({ span }: Formula, task: Task): boolean =>
+  contains(
+    task.lower(),
+    (part) =>
+      part.op === 'call' &&
+      part.enters !== undefined &&
+      contains(part.definition.body, (inner) => inner.span === span),
+  );
 
 /** Whether a claim has the form `Spec => P`, which is usually a mistake for `Spec => []P`, unless P is an abstract Init. */
 function isStatePredicate(theory: Theory, claim: Claim): boolean {

@@ -62,7 +62,7 @@ THEOREM Small == Spec => [](x < 2)`,
   expect(verdict).toBe('unknown');
   expect(unchecked).toMatchObject([
     { name: 'Start of M', waiver: 'initial-states-only', reason: expect.stringContaining('M.tla:10') },
-    { name: 'the theorem Small of Abs', waiver: 'other-module' },
+    { name: 'the theorem Small of Abs', status: 'waived' },
     { name: 'Bad!A!Positive (Abs.tla)', status: 'waived' },
     { waiver: 'no-steps' },
   ]);

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { InputError } from '@synod/tla';
-import { decodeText, validText } from '@synod/tla/internal';
+import { decodeText, parseDirectives, validText } from '@synod/tla/internal';
 import { bundledFile, specFile } from '@synod/tla/node/internal';
 import { normalizeWhitespace, withoutComments } from './spec-text.js';
 
@@ -45,19 +45,20 @@ export async function sourcesOf(
 ): Promise<readonly SourceFile[]> {
   const cfgName = cfgFile === undefined ? `${model}.cfg` : relative(dir, cfgFile).replaceAll(sep, '/');
   const sources = new Map<string, SourceFile>();
+  const cfg = await readSource(dir, cfgName);
+  const usesBundled = parseDirectives(cfg?.text ?? '', cfgName).bundled !== undefined;
   const pending = [`${model}.tla`];
   const declared = new Set(pending);
   for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
     if (sources.has(name)) continue;
     // A module that is nested in a file, or follows the first one there, takes precedence over a bundled one.
-    const bundled = declared.has(name) ? undefined : bundledFile(name);
+    const bundled = usesBundled && !declared.has(name) ? bundledFile(name) : undefined;
     const file = (await readSource(dir, name)) ?? (await readSource(dir, name, bundled));
     if (file === undefined) continue;
     sources.set(name, file);
     for (const [, module] of file.text.matchAll(/-{4}\s*MODULE\s+(\w+)/g)) declared.add(`${module}.tla`);
     pending.push(...referencedModules(file.text).map((module) => `${module}.tla`));
   }
-  const cfg = await readSource(dir, cfgName);
   if (cfg !== undefined) sources.set(cfg.name, cfg);
   for (const name of [`${model}.tla`, cfgName]) {
     if (sources.has(name)) continue;

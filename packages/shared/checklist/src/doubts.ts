@@ -29,6 +29,11 @@ export const doubts = {
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
   /** The PlusCal option `termination` asks for a check, but the cfg file lacks `PROPERTY Termination`. */
   'pluscal-option': 'the cfg file does not list the property that this option asks for',
+  /**
+   * With `--engine tlc`: the model has something that [this TLC can get wrong](checker-details.md#the-tlc-engine), such as a
+   * liveness property, and Synod's own search did not confirm the pass.
+   */
+  'tlc-defect': 'this TLC can miss a violation here',
   /** The specification takes no step in any of the traces, or none in its model. */
   'no-steps': 'the specification takes no step',
   /** The guard of an action contradicts itself or the types of the variables, so the proof says nothing about that action. */
@@ -99,6 +104,7 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'initial-states-only',
     'random-choice',
     'unmatched-records',
+    'tlc-defect',
     'unused-override',
     'no-translator',
     'pluscal-option',

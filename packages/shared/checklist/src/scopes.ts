@@ -10,6 +10,7 @@ export const scopes = {
   'beyond-cross-check': 'only TLC checked this',
   'needs-search': 'requires a search of all states ("synod check FILE.tla")',
   liveness: 'liveness is not proved',
+  'other-module': 'no proof relies on them; to prove them, run "synod prove" on that module',
   'no-instance': 'the model of the cfg file could not be explored',
 
   // Traces.

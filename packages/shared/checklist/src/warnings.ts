@@ -22,8 +22,6 @@ export const warnings = {
   /** A module's PlusCal translation differs from a fresh one only in fairness or termination, which the translator's options also change. */
   'translation-differs':
     "the PlusCal translation differs from the translator's output only as its options can",
-  /** `prove`: an extended or instantiated module has theorems. They are neither proved nor used. Prove each module. */
-  'other-module': 'only the theorems of the given module are proved; run "synod prove" on each module',
   /** A [file is left out](ci-details.md#files-that-are-left-out) that need not be an input, or a file beside a followed log may continue it. */
   'unread-files':
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',

@@ -23,7 +23,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/compiler': 'checklist tla spec tlc',
   'packages/checker/liveness': 'tla spec',
   'packages/checker/explorer': 'checklist options tla spec compiler liveness state-space',
-  'packages/checker/prover': 'checklist options tla compiler',
+  'packages/checker/prover': 'checklist options tla compiler explorer',
   'packages/checker/state-space': 'checklist tla spec compiler',
   'packages/checker/tlc-comparison': 'checklist tla spec compiler state-space explorer',
   'packages/checker/trace-validation': 'checklist tla spec compiler state-space',

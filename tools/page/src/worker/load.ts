@@ -1,4 +1,5 @@
-import { loadModules, type Modules } from '@synod/compiler';
+import type { Modules } from '@synod/compiler';
+import { cachedParser, loadModulesWith } from '@synod/compiler/internal';
 import { type Config, InputError, parseConfig } from '@synod/tla';
 import type { ModelSource } from '../types.js';
 
@@ -19,13 +20,17 @@ const noChecks = {
 
 /** Parses a model and passes it to `compile`. If that fails and no cfg file was opened, the error asks for one. */
 export async function withModel<T>(
-  { root, files, cfg, onlyProperties }: ModelSource,
+  { root, files, own, cfg, onlyProperties }: ModelSource,
   compile: (model: LoadedModel) => T | Promise<T>,
 ): Promise<T> {
-  const modules = await loadModules(root, (name) => {
+  const read = async (name: string): Promise<{ text: string; file: string } | undefined> => {
     const [file, text] = [`${name}.tla`, files[`${name}.tla`]];
-    return Promise.resolve(text === undefined ? undefined : { text, file });
-  });
+    return text === undefined ? undefined : { text, file };
+  };
+  const readOwn: typeof read = async (name) =>
+    own?.includes(`${name}.tla`) === false ? undefined : read(name);
+  const bundled = { read, cfg: { text: cfg, file: `${root}.cfg` } };
+  const modules = await loadModulesWith(root, readOwn, readOwn, cachedParser(), bundled);
   try {
     const config = parseConfig(cfg, `${root}.cfg`);
     const checks = onlyProperties && { ...noChecks, properties: onlyProperties };

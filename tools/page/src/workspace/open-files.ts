@@ -51,7 +51,9 @@ function withModules(
   cfgs: readonly OpenedFile[],
   bundled: BundledContent,
 ): ModelSource {
-  const own = ownModules(current, bundled);
+  // An exact copy of a bundled module is the user's too.
+  const opened = current.own?.map((name) => ({ name, text: current.files[name] ?? '' })) ?? [];
+  const own = [...ownModules(current, bundled), ...opened];
   const isRelated =
     own.some((file) => mentions(modules, file)) || modules.some((file) => mentions(own, file));
   const kept = isRelated ? own.filter(({ name }) => !modules.some((file) => file.name === name)) : [];

@@ -14,22 +14,27 @@ const traceOf = (spec: string, ...events: readonly (readonly [string, object])[]
     .map((line) => `${JSON.stringify(line)}\n`)
     .join('');
 
-function writeModel(dir: string): void {
+const directive = '\\* synod: bundled Voting';
+
+function writeModel(dir: string, comment = directive): void {
   writeFileSync(join(dir, 'M.tla'), '---- MODULE M ----\nEXTENDS Voting\n====\n');
   writeFileSync(
     join(dir, 'M.cfg'),
     // The acceptor has the name of a bound variable of Next.
-    'CONSTANTS Value = {v1} Acceptor = {a} Quorum = {{a}} Ballot = {0} SPECIFICATION Spec CHECK_DEADLOCK FALSE',
+    `CONSTANTS Value = {v1} Acceptor = {a} Quorum = {{a}} Ballot = {0} SPECIFICATION Spec CHECK_DEADLOCK FALSE ${comment}`,
   );
   writeFileSync(join(dir, 't.ndjson'), traceOf('M', ['IncreaseMaxBal', { a: 'a', b: 0 }]));
 }
 
-const expectWarning = (commands: string): Promise<void> =>
+const expectDirective = (commands: string): Promise<void> =>
   withFolder((cwd) => {
+    writeModel(cwd, '');
+    const refused = spawnSynod(commands.split('; ')[0]?.split(' ') ?? [], { cwd });
+    expect(refused.stdout + refused.stderr).toContain(directive);
+    expect(refused.status).not.toBe(0);
     writeModel(cwd);
     for (const command of commands.split('; ')) {
       const { status, stdout, stderr } = spawnSynod(command.split(' '), { cwd });
-      expect(stdout + stderr).toContain('bundled module Voting');
       expect(status, stdout + stderr).toBe(0);
     }
   });
@@ -40,7 +45,7 @@ it.each([
   'types --spec M.tla',
   'generate --spec M.tla --cover actions --out tests',
   'eval 1 --spec M.tla',
-])('%s finds a bundled module', (commands) => expectWarning(commands));
+])('%s finds a bundled module only on request', (commands) => expectDirective(commands));
 
 it
   .skipIf(!hasTlc)
@@ -48,7 +53,7 @@ it
     'tlc M',
     'validate t.ndjson --spec M.tla --engine tlc',
     'export --spec M.tla --out graph; validate t.ndjson --spec M.tla --graph graph',
-  ])('%s passes a bundled module to TLC', (commands) => expectWarning(commands), 120_000);
+  ])('%s passes a bundled module to TLC', (commands) => expectDirective(commands), 120_000);
 
 it("the page gets the user's module that only a bundled one names", () =>
   withFolder((cwd) => {

@@ -14,6 +14,7 @@ import { isUntranslated, translationWarning, untranslatedHint } from '../parse/p
 import { type Definition as DefinitionSyntax, placeOf, startOf, syntaxWarnings } from '../parse/syntax.js';
 import { countMismatchReasons } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
+import { rejectClashes } from '../resolve/clashes.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import type { Overrides } from '../resolve/override.js';
@@ -46,6 +47,10 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     // affect the search.
     if (config.alias !== undefined) definitionNamed(config.alias, scope, config, 'ALIAS');
     for (const name of config.postconditions ?? []) definitionNamed(name, scope, config, 'POSTCONDITION');
+    rejectClashes(scope, [
+      ...(config.postconditions ?? []),
+      ...config.substitutions.map(({ operator }) => operator),
+    ]);
     const properties = config.properties.map((name) =>
       markActions(splitProperty(lowerNamed(name, 'PROPERTY'), lowering)),
     );
@@ -100,6 +105,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
 function namedLowerer(scope: Scope, config: Config, lowering: Lowering) {
   return (name: string, keyword: string): Named => {
     const { span } = definitionNamed(name, scope, config, keyword);
+    rejectClashes(scope, [name]);
     const call = callOf(name, [], { ...span, text: name });
     const named = { name, body: lowerExpression(call, moduleEnvironment(lowering, scope)), span };
     if (keyword === 'SPECIFICATION' || keyword === 'PROPERTY') checkKind(keyword, named, config, lowering);

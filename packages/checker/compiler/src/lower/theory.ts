@@ -27,8 +27,10 @@ import {
   type Span,
   type Statement,
 } from '../parse/syntax.js';
+import { rejectClashes } from '../resolve/clashes.js';
 import { liftDefinition, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
+import { namesIn } from '../resolve/lookup.js';
 import { type Constant, newDefinition as newSyntaxDefinition, type Scope } from '../resolve/scope.js';
 import { isAbstractInit } from '../vacuity/state-predicates.js';
 import { fromTla, toTla } from '../values/convert.js';
@@ -50,6 +52,8 @@ import { stringsInTlcOrder } from './string-order.js';
 export interface Theorem {
   readonly name: string | undefined;
   readonly span: Span;
+  /** Its module, if that is one that the root module extends. */
+  readonly extended?: string | undefined;
   /** Whether it is written `ASSUME … PROVE …`. */
   readonly isSequent: boolean;
   /** @throws InputError if it is not supported */
@@ -74,7 +78,7 @@ export interface Theory {
   }[];
   /** The ASSUMEs and AXIOMs, including those of extended modules. Grows with `constants`. */
   readonly assumptions: readonly Formula[];
-  /** The theorems of the root module, in source order. */
+  /** The theorems of the root module in source order, and then those of the modules that it extends, which may need its lemmas. */
   readonly theorems: readonly Theorem[];
   /** The names of the theorems of the user's other modules, by module. */
   readonly importedTheorems: ReadonlyMap<string, readonly string[]>;
@@ -150,9 +154,10 @@ export function lowerTheory(modules: Modules, root: string): Theory {
   );
   for (const entity of linked.constants) lowering.known.set(entity, declareConstant(entity, table, lowering));
   const lower = (expression: Expression, owner: Scope): Formula =>
-    catchStackOverflow(placeOf(expression.span), () =>
-      lowering.lower(expression, moduleEnvironment(lowering, owner)),
-    );
+    catchStackOverflow(placeOf(expression.span), () => {
+      rejectClashes(owner, namesIn(expression));
+      return lowering.lower(expression, moduleEnvironment(lowering, owner));
+    });
   for (const owner of scope.context.scopes.values()) {
     for (const { body } of owner.statements.filter(isAssumption))
       table.assumptions.push(orUnsupported(() => lower(body, owner), body.span));
@@ -163,15 +168,20 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     variables,
     constants: table.constants,
     assumptions: table.assumptions,
-    theorems: scope.statements
-      .filter((statement) => !isAssumption(statement))
-      .map(({ name, span, body, sequent }) => ({
-        name,
-        span,
-        isSequent: sequent !== undefined,
-        lower: () =>
-          sequent ? lowerSequent(sequent, body.span, moduleEnvironment(lowering, scope)) : lower(body, scope),
-      })),
+    theorems: [...new Set([scope, ...scope.context.scopes.values()])].flatMap((owner) =>
+      owner.statements
+        .filter((statement) => !isAssumption(statement))
+        .map(({ name, span, body, sequent }) => ({
+          name,
+          span,
+          extended: owner === scope ? undefined : owner.module.name,
+          isSequent: sequent !== undefined,
+          lower: () =>
+            sequent
+              ? lowerSequent(sequent, body.span, moduleEnvironment(lowering, owner))
+              : lower(body, owner),
+        })),
+    ),
     importedTheorems: importedTheorems(scope),
     definitions: [...scope.names].flatMap(([name, entity]) => {
       if (entity.type !== 'definition' || entity.scope.module.isBuiltIn === true) return [];

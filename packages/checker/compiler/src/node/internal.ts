@@ -7,12 +7,13 @@
 
 export {
   type LoadedModel,
-  loadConfig,
   loadModel,
   loadSpecification,
+  openConfig,
   readInput,
   withStarterConfig,
 } from './load.js';
 export { modelConfig } from './model-config.js';
+export { findTlcDefect, rejectWideNumbers } from './tlc-defects.js';
 export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';
 export { translateModule } from './translate-module.js';

@@ -4,7 +4,7 @@ import { basename, dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Config, InputError } from '@synod/tla';
 import { describeFileError } from '@synod/tla/internal';
-import { bundledFile, findModules, readText } from '@synod/tla/node/internal';
+import { bundledFile, findModules, type ModuleFile, readText } from '@synod/tla/node/internal';
 import { starterConfig } from '../diagnose/names.js';
 import type { parseModule } from '../parse/module.js';
 import {
@@ -17,8 +17,14 @@ import {
 import type { ConstantOption } from '../specification-options.js';
 import { loadWithFreshTranslations, withDefaultInitValue, withExactFairness } from './fresh-translation.js';
 import { rejectJavaOverrides } from './java-overrides.js';
-import { type ConfigScope, modelConfig } from './model-config.js';
+import { modelConfig } from './model-config.js';
 import { type TranslateOptions, withTranslationStatus } from './translator.js';
+
+/** A cfg file that is read only once, because it may be a pipe. */
+interface ConfigFile {
+  readonly file: string;
+  readonly read: () => Promise<string>;
+}
 
 export interface LoadOptions extends TranslateOptions {
   /** Replaces missing and stale PlusCal translations in memory. Not for a front end that passes the files to TLC. */
@@ -29,8 +35,8 @@ export interface LoadOptions extends TranslateOptions {
   readonly searchForRoot?: boolean | undefined;
   /** Called before a module is looked up, even if it then turns out to be missing or invalid. */
   readonly onLookUp?: ((name: string) => void) | undefined;
-  /** Called when a module is taken from the bundled specifications. The module also carries the warning. */
-  readonly onBundled?: ((warning: string, file: string) => void) | undefined;
+  /** The cfg file, which may ask for bundled modules. Default: the one that is named after the module. */
+  readonly cfgFile?: ConfigFile | undefined;
   /** Replaces `parseModule`, for example to cache syntax trees. */
   readonly parse?: typeof parseModule | undefined;
 }
@@ -71,6 +77,9 @@ export async function loadSpecification(
     options.searchForRoot === true && file.endsWith('.tla')
       ? undefined
       : { text: await readInput(file, 'the module'), file };
+  const { cfgFile = openConfig(file) } = options;
+  // The caller reports an unreadable cfg file later: a misspelled name makes both reads fail, and the module's error is the useful one.
+  const cfg = { file: cfgFile.file, text: await cfgFile.read().catch(() => '') };
   const libraries = options.libraries?.map(toPath) ?? [];
   const find = findModules(dirname(file), libraries);
   const texts = new Map<string, string>();
@@ -84,17 +93,15 @@ export async function loadSpecification(
     files.set(name, source?.file);
     return source;
   };
+  const readBundled = async (name: string): Promise<ModuleFile | undefined> => {
+    const path = bundledFile(`${name}.tla`);
+    if (path === undefined) return undefined;
+    const text = await readInput(path, 'the module');
+    texts.set(name, text);
+    return { text, file: relative('.', path) };
+  };
   const load = (parseSource: ParseSource): Promise<Modules> =>
-    loadModulesWith(root, read, read, parseSource, async (name) => {
-      const path = bundledFile(`${name}.tla`);
-      if (path === undefined) return undefined;
-      const text = await readInput(path, 'the module');
-      texts.set(name, text);
-      // A user who forgot their own Log.tla must not get ours unawares.
-      const warning = `using Synod's bundled module ${name}, because you have no ${name}.tla`;
-      options.onBundled?.(warning, path);
-      return { ...(await parseSource({ text, file: relative('.', path) }, name)), warnings: [warning] };
-    });
+    loadModulesWith(root, read, read, parseSource, { read: readBundled, cfg });
   const parse = cachedParser(options.parse);
   const modules =
     options.translate === true
@@ -113,16 +120,14 @@ export async function loadModel(
   spec: string | URL,
   options: LoadOptions & ConstantOption & { readonly cfg?: string | URL | undefined } = {},
 ): Promise<LoadedModel> {
-  // The module comes first: a misspelled name makes both reads fail, and the module's error is the useful one.
-  const specification = await loadSpecification(spec, options);
-  const description = 'the cfg file (which specifies Init, Next and the constants)';
-  const { file, modules, root } = specification;
-  const scope = { modules, root, constant: options.constant };
-  const { cfg, cfgText, config } = await loadConfig(file, options.cfg, description, scope).catch(
-    (error: unknown) => {
-      throw withStarterConfig(error, specification);
-    },
-  );
+  const cfgFile = openConfig(spec, options.cfg);
+  const specification = await loadSpecification(spec, { ...options, cfgFile });
+  const { modules, root } = specification;
+  const cfg = cfgFile.file;
+  const original = await cfgFile.read().catch((error: unknown) => {
+    throw withStarterConfig(error, specification);
+  });
+  const { cfgText, config } = modelConfig(original, cfg, { modules, root, constant: options.constant });
   if (options.translate !== true) return { ...specification, cfg, cfgText, config };
   return {
     ...specification,
@@ -147,18 +152,18 @@ export function withStarterConfig(
 }
 
 /**
- * Reads the given cfg file or, by default, the one that is named after the module.
+ * The given cfg file or, by default, the one that is named after the module.
  *
  * @param description names the file in the error message
  */
-export async function loadConfig(
-  module: string,
-  location: string | URL | undefined,
-  description: string,
-  scope: ConfigScope,
-): Promise<Pick<LoadedModel, 'cfg' | 'cfgText' | 'config'>> {
-  const cfg = location === undefined ? module.replace(/\.tla$/i, '.cfg') : toPath(location);
-  return { cfg, ...modelConfig(await readInput(cfg, description), cfg, scope) };
+export function openConfig(
+  spec: string | URL,
+  location?: string | URL,
+  description = 'the cfg file (which specifies Init, Next and the constants)',
+): ConfigFile {
+  const file = location === undefined ? modulePath(spec).replace(/\.tla$/i, '.cfg') : toPath(location);
+  let text: Promise<string> | undefined;
+  return { file, read: () => (text ??= readInput(file, description)) };
 }
 
 function modulePath(spec: string | URL): string {

@@ -6,7 +6,7 @@ import { link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import type { ConstantOption } from '../specification-options.js';
 
-export interface ConfigScope extends ConstantOption {
+interface ConfigScope extends ConstantOption {
   readonly modules: Modules;
   readonly root: string;
 }

@@ -226,8 +226,10 @@ export type Unit = (Constants | Variables | Statement | Instance | Definition) &
 export interface Module {
   readonly name: string;
   readonly file: string;
-  /** Whether the module is bundled with this package. */
+  /** Whether it is Synod's version of a standard or community module. */
   readonly isBuiltIn?: boolean;
+  /** Whether it is one of Synod's own specifications, which the cfg file asked for. */
+  readonly isBundled?: boolean;
   readonly extends: readonly LocatedName[];
   readonly units: readonly Unit[];
   /** The RECURSIVE declarations, at the top level and in LETs. */
@@ -241,7 +243,7 @@ export interface Module {
   readonly lines: readonly string[];
   /** The same lines, with comments replaced by spaces. */
   readonly code: readonly string[];
-  /** Likely mistakes that are valid TLA+, such as a misaligned bullet, or a missing file that this module replaces. */
+  /** Likely mistakes that are valid TLA+, such as a misaligned bullet. */
   readonly warnings?: readonly string[];
   /** How its PlusCal algorithm compares with its translation. Set only if the module was loaded from a file. */
   readonly translation?: TranslationStatus;
@@ -259,7 +261,7 @@ export type TranslationStatus =
       readonly reason: string;
     };
 
-/** The parser's and the loader's warnings about all modules of a specification. */
+/** The parser's warnings about all modules of a specification. */
 export function syntaxWarnings(modules: ReadonlyMap<string, Module>): readonly string[] {
   return [...modules.values()].flatMap((module) => module.warnings ?? []);
 }

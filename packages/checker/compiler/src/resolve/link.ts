@@ -68,6 +68,7 @@ export function link(modules: Modules, root: string, overrides: Overrides = {}):
     all: [],
     instances: [],
     warnings: new Set(),
+    clashes: [],
     scopes: new Map(),
     formals: [],
     path: '',

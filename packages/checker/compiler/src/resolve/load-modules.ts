@@ -1,4 +1,5 @@
 import { InputError, type Place } from '@synod/tla';
+import { configText, parseDirectives } from '@synod/tla/internal';
 import { libraryText } from '#library';
 import { similarName } from '../diagnose/names.js';
 import { parseModule } from '../parse/module.js';
@@ -51,13 +52,27 @@ export function cachedParser(parse: typeof parseModule = parseModule): ParseSour
   return (source, name) => parseCached(source, name, parse);
 }
 
+/** Synod's own specifications, and the cfg file that may ask for them. */
+interface BundledSource {
+  readonly read: (name: string) => Promise<SourceFile | undefined>;
+  readonly cfg: SourceFile;
+}
+
+/** A user who forgot their own Log.tla must not get ours. */
+function requireDirective(name: string, { text, file }: SourceFile, place: Place): void {
+  const { bundled = [] } = parseDirectives(configText(text, file), file);
+  if (bundled.some(({ value }) => value.split(/[ ,]+/).includes(name))) return;
+  const message = `cannot find module ${name}: add your ${name}.tla, or name its directory with --library. To use Synod's module of that name, add "\\* synod: bundled ${name}" to the cfg file`;
+  throw new InputError('tla-unknown-module', message, place);
+}
+
 /** `loadModules` for a parser that does its own caching. */
 export async function loadModulesWith(
   root: string,
   read: ReadModule,
   readStandard: ReadModule,
   parse: ParseSource,
-  lastResort?: (name: string) => Promise<Module | undefined>,
+  bundled?: BundledSource,
 ): Promise<Modules> {
   const modules = new Map<string, Module>();
   let rootText: SourceFile | undefined;
@@ -71,7 +86,9 @@ export async function loadModulesWith(
     const builtIn = await libraryModule(name);
     if (builtIn !== undefined || isStandard) return builtIn;
     const text = sourceFile ?? (rootText && findInFile(rootText, name));
-    return text === undefined ? lastResort?.(name) : parse(text, name);
+    if (text !== undefined) return parse(text, name);
+    const ours = await bundled?.read(name);
+    return ours && { ...(await parse(ours, name)), isBundled: true };
   };
   const loading = new Set<string>();
   const load = async (name: string, place: Place): Promise<void> => {
@@ -98,7 +115,11 @@ export async function loadModulesWith(
       throw new InputError('tla-unknown-module', message, place);
     }
     loading.add(name);
-    for (const needed of module.needs) await load(needed.name, placeOf(needed.span));
+    for (const needed of module.needs) {
+      await load(needed.name, placeOf(needed.span));
+      if (bundled !== undefined && module.isBundled !== true && modules.get(needed.name)?.isBundled === true)
+        requireDirective(needed.name, bundled.cfg, placeOf(needed.span));
+    }
     modules.set(name, module);
     loading.delete(name);
   };

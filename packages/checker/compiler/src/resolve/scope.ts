@@ -98,6 +98,8 @@ export interface Context {
   readonly instances: InstanceContext[];
   /** Warnings about names that are defined twice. The first definition is used. */
   readonly warnings: Set<string>;
+  /** The pairs of the user's definitions that a module imports under one name. */
+  readonly clashes: { owner: Scope; used: DefinitionEntity; ignored: DefinitionEntity; span: Span }[];
 }
 
 export interface InstanceContext extends Context {
@@ -212,7 +214,7 @@ export function declare(scope: Scope, name: string, entity: Entity, span: Span):
  * @throws InputError `tla-duplicate` if the two entities are incompatible
  */
 export function importNames(scope: Scope, names: Names, span: Span, instance?: Instance): void {
-  const { named, warnings } = scope.context;
+  const { named, warnings, clashes } = scope.context;
   for (const [name, entity] of names) {
     const existing = scope.names.get(name);
     if (existing === undefined || existing === entity) {
@@ -222,12 +224,17 @@ export function importNames(scope: Scope, names: Names, span: Span, instance?: I
     else if (isTransitiveImport(existing, named)) scope.names.set(name, entity);
     else {
       if (!isToleratedDuplicate(existing, entity, instance === undefined)) declare(scope, name, entity, span);
+      if (isImportedDefinition(existing, scope) && isImportedDefinition(entity, scope))
+        clashes.push({ owner: scope, used: existing, ignored: entity, span });
       if (fileOf(existing) === fileOf(entity)) continue;
       const choice = `${scope.module.name} uses the definition from ${fileOf(existing)}`;
       warnings.add(`${name} is defined twice: ${choice}, not the one from ${fileOf(entity)}`);
     }
   }
 }
+
+const isImportedDefinition = (entity: Entity, scope: Scope): entity is DefinitionEntity =>
+  entity.type === 'definition' && entity.scope !== scope && entity.scope.module.isBuiltIn !== true;
 
 /** Whether SANY accepts two operators with the same name. With EXTENDS, their parameters may even differ. */
 function isToleratedDuplicate(existing: Entity, entity: Entity, isExtended: boolean): boolean {

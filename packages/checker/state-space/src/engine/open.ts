@@ -90,7 +90,9 @@ export async function openModule(
 ): Promise<OpenedModule> {
   if (!/\.tla$/i.test(file))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
+  const cfgFile = cfg === undefined ? undefined : { file: cfg, read: once(async () => readConfigText(cfg)) };
   const { root, modules } = await loadSpecification(file, {
+    cfgFile,
     libraries: library,
     searchForRoot: true,
     deadline: (expired as Partial<Deadline> | undefined)?.at,
@@ -98,7 +100,8 @@ export async function openModule(
   });
   let parsed: Config | undefined;
   try {
-    if (cfg !== undefined) parsed = modelConfig(readConfigText(cfg), cfg, { modules, root, constant }).config;
+    if (cfgFile !== undefined)
+      parsed = modelConfig(await cfgFile.read(), cfgFile.file, { modules, root, constant }).config;
   } catch (error) {
     throw withStarterConfig(error, { root, modules });
   }

@@ -102,7 +102,7 @@ function ancestorWith(path: string, dir: string): string | undefined {
   return dirname(dir) === dir ? undefined : ancestorWith(path, dirname(dir));
 }
 
-/** The path of a file in Synod's own `specs/` directory, which is the last place where EXTENDS and INSTANCE look. */
+/** The path of a file in Synod's own `specs/` directory. */
 export function bundledFile(name: string): string | undefined {
   const root = ancestorWith(join('specs', 'models.json'), dirname(fileURLToPath(import.meta.url)));
   return root !== undefined && existsSync(join(root, 'specs', name)) ? join(root, 'specs', name) : undefined;

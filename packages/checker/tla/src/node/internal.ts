@@ -14,7 +14,7 @@ export {
   parseManifest,
   readManifest,
 } from './export/manifest.js';
-export { bundledFile, findModules, readModuleText, specFile } from './find-modules.js';
+export { bundledFile, findModules, type ModuleFile, readModuleText, specFile } from './find-modules.js';
 export { type Input, openInput, readInputText, standardInput, streamInput } from './input.js';
 export { readBytesSync, readText, readTextSync } from './read-file.js';
 export { readArchive } from './zip.js';

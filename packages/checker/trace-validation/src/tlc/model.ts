@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type Modules, stepFormulas } from '@synod/compiler';
-import { loadSpecification, modelConfig } from '@synod/compiler/node/internal';
+import { loadSpecification, modelConfig, rejectWideNumbers } from '@synod/compiler/node/internal';
 import { readConfigText } from '@synod/state-space/files/internal';
 import { assertPremises, writesRegisters } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
@@ -59,6 +59,7 @@ export async function readTlcModel({
   const cfgText = readConfigText(cfg);
   const { modules, texts } = await loadSpecification(join(dir, `${module}.tla`), {
     libraries,
+    cfgFile: { file: cfg, read: async () => cfgText },
     searchForRoot: true,
     deadline: timeout && performance.now() + timeout * 1000,
   }).catch((error: unknown) => {
@@ -68,6 +69,7 @@ export async function readTlcModel({
   });
   const { config } = modelConfig(cfgText, cfg, { modules, root: module, constant });
   if (constants === undefined) assertPremises({ modules, root: module, config });
+  if (constants === undefined) rejectWideNumbers(modules, module, config);
   const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
   const identifiers = identifiersOf(modules);
   const formulas = stepFormulas(modules, module, config, identifiers);

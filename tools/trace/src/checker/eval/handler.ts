@@ -3,7 +3,6 @@ import { evaluator, loadModules } from '@synod/compiler';
 import { defineExpression } from '@synod/compiler/internal';
 import { type LoadedModel, loadModel, loadSpecification, modelConfig } from '@synod/compiler/node/internal';
 import { InputError, key, parseConfig } from '@synod/tla';
-import { warn } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
 
 export interface EvalFlags {
@@ -39,7 +38,7 @@ async function loadScope(flags: EvalFlags): Promise<Pick<LoadedModel, 'modules' 
     const modules = await loadModules('Eval', () => Promise.resolve(standardScope));
     return { modules, root: 'Eval', config };
   }
-  const options = { cfg, constant, libraries, translate: true, onBundled: warn };
+  const options = { cfg, constant, libraries, translate: true };
   if (cfg !== undefined || existsSync(spec.replace(/\.tla$/i, '.cfg'))) return loadModel(spec, options);
   const loaded = await loadSpecification(spec, options);
   return { ...loaded, ...modelConfig('', '', { ...loaded, constant }) };

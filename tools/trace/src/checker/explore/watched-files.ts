@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { loadSpecification } from '@synod/compiler/node/internal';
+import { loadSpecification, openConfig } from '@synod/compiler/node/internal';
 import { specFile } from '@synod/tla/node/internal';
 import type { ExploreFlags } from './flags.js';
 
@@ -26,7 +26,12 @@ export async function trackModelFiles(
     for (const file of files) if (!versions.has(file)) versions.set(file, versionOf(file));
   };
   // The check reports the error, whose cause is in the files that were looked up before it.
-  await loadSpecification(module, { libraries, onLookUp, translate: true }).catch(() => undefined);
+  await loadSpecification(module, {
+    libraries,
+    onLookUp,
+    translate: true,
+    cfgFile: openConfig(module, config),
+  }).catch(() => undefined);
   return () => [...versions].find(([file, version]) => versionOf(file) !== version)?.[0];
 }
 

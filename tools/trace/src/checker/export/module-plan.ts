@@ -1,5 +1,6 @@
 import type { Expression, Modules, StepFormulas } from '@synod/compiler';
 import { subexpressions } from '@synod/compiler/internal';
+import { rejectWideNumbers } from '@synod/compiler/node/internal';
 import type { OpenedModule } from '@synod/conformance/internal';
 import type { ExportPlan } from '@synod/tlc';
 import type { ExportedInstance } from '@synod/tlc/internal';
@@ -16,6 +17,7 @@ export async function planUserExport(
   cfg?: string,
 ): Promise<{ readonly plan: ExportPlan; readonly stateDependent: readonly string[] }> {
   const { root, modules } = spec;
+  if (spec.config !== undefined) rejectWideNumbers(modules, root, spec.config);
   const { variables, init, next } = spec.formulas;
   const { instances, stateDependent } = await instancesOf(spec);
   const module = moduleOf(root, modules);

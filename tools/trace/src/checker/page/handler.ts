@@ -2,14 +2,13 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { loadSpecification } from '@synod/compiler/node/internal';
+import { loadSpecification, openConfig } from '@synod/compiler/node/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { type PageContent, pageModels, pageText } from '@synod/page';
 import { storyModels } from '@synod/page/internal';
 import { logStories, stories } from '@synod/simulator';
 import { InputError } from '@synod/tla';
 import { decodeText } from '@synod/tla/internal';
-import { warn } from '../../terminal/display.js';
 import { paxosContent } from './paxos-run.js';
 
 /** Options of `synod page`. */
@@ -28,7 +27,13 @@ export async function pageCommand(args: readonly string[], { out }: PageOptions)
   const validated = await paxosContent(args, paths);
   const dependencies: string[] = [];
   for (const file of validated === undefined ? withTraceSpecification(paths) : [])
-    if (file.endsWith('.tla')) dependencies.push(...(await moduleFiles(file)));
+    if (file.endsWith('.tla'))
+      dependencies.push(
+        ...(await moduleFiles(
+          file,
+          paths.find((path) => path.endsWith('.cfg')),
+        )),
+      );
   const text = pageText(validated ?? contentOf(args, dependencies));
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);
@@ -94,11 +99,13 @@ function expandFolders(args: readonly string[]): readonly string[] {
 }
 
 /** The files of a specification's modules, which include those of the user's that only a bundled module names. */
-async function moduleFiles(file: string): Promise<readonly string[]> {
+async function moduleFiles(file: string, cfg: string | undefined): Promise<readonly string[]> {
   try {
     // The deadline skips the PlusCal translator, whose result the page does not receive.
-    const { modules } = await loadSpecification(file, { deadline: 0, onBundled: warn });
-    return [...modules.values()].flatMap((module) => (module.isBuiltIn === true ? [] : [module.file]));
+    const { modules } = await loadSpecification(file, { deadline: 0, cfgFile: openConfig(file, cfg) });
+    return [...modules.values()].flatMap((module) =>
+      (module.isBuiltIn ?? module.isBundled) === true ? [] : [module.file],
+    );
   } catch (error) {
     // The page cannot see class files, so it would check the definitions that they replace. It shows other errors itself.
     if (!(error instanceof InputError) || error.code === 'java-override') throw error;

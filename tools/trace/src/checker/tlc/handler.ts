@@ -1,6 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { bundledModulesForTlc, loadSpecification } from '@synod/compiler/node/internal';
+import { bundledModulesForTlc, loadSpecification, openConfig } from '@synod/compiler/node/internal';
+import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { runTlc, withScratch, writeFiles } from '@synod/tlc/internal';
 import { warn } from '../../terminal/display.js';
@@ -17,14 +18,19 @@ export async function tlcCommand(
   const tlc = await findTlc({ log: (text) => console.error(`synod: ${text}`) });
   return withScratch(async (bundled, signal) => {
     await writeFiles(bundled, await bundledModulesForTlc());
-    // With all of `specs/` on its class path, TLC would also take a missing root module or cfg file from there.
-    const onBundled = (warning: string, file: string): void => {
-      warn(warning);
-      copyFileSync(file, join(bundled, basename(file)));
-    };
-    // Any argument may name the module, and TLC reports the errors in it.
-    for (const file of new Set(tlcArguments.map((word) => word.replace(/(\.tla)?$/, '.tla'))))
-      await loadSpecification(file, { libraries, onBundled, deadline: 0 }).catch(() => undefined);
+    const cfg = tlcArguments
+      .find((_, index) => tlcArguments[index - 1] === '-config')
+      ?.replace(/(?<!\.cfg|\.tla)$/, '.cfg');
+    // Any argument may name the module, and TLC reports the errors in it, but knows no remedy for a missing module.
+    for (const file of new Set(tlcArguments.map((word) => word.replace(/(\.tla)?$/, '.tla')))) {
+      const options = { libraries, cfgFile: openConfig(file, cfg), deadline: 0 };
+      const loaded = await loadSpecification(file, options).catch((error: unknown) => {
+        if (error instanceof InputError && error.code === 'tla-unknown-module') warn(error.message);
+      });
+      // With all of `specs/` on its class path, TLC would also take a missing root module or cfg file from there.
+      for (const module of loaded?.modules.values() ?? [])
+        if (module.isBundled === true) copyFileSync(module.file, join(bundled, basename(module.file)));
+    }
     return runTlc({
       tlc,
       libraries: [...libraries, bundled],

@@ -1,12 +1,15 @@
 // TLC's releases have defects that hide violations, such as a wrong value of ENABLED or of EXCEPT. Most of them show in the
 // first states of a model, so Synod searches those itself before it lets a run pass.
+import type { Check } from '@synod/checklist/internal';
 import { usedBuiltins } from '@synod/compiler/internal';
-import { needsJavaOverride } from '@synod/compiler/node/internal';
+import { findTlcDefect, needsJavaOverride } from '@synod/compiler/node/internal';
 import { type Job, type PhaseResults, runPhases } from '@synod/explorer/internal';
 import { formatError } from '@synod/tla';
 import { limitOf, thousands } from '@synod/tla/internal';
 import { failed } from './failure.js';
 import { needsOneThread } from './limits.js';
+
+type Doubt = NonNullable<PhaseResults['doubts']>[number];
 
 const maxStates = 100_000;
 const maxDurationMs = 60_000;
@@ -15,9 +18,30 @@ const minDurationMs = 10_000;
 
 /**
  * @param passed the results of a run in which TLC found that every check holds
+ * @param version that of TLC
  * @returns those results, unless Synod's search contradicts them
  */
-export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseResults> {
+export async function crossCheck(job: Job, passed: PhaseResults, version = ''): Promise<PhaseResults> {
+  const results = await compare(job, passed);
+  const [gap] = results.doubts?.filter(({ waiver }) => waiver === 'beyond-cross-check') ?? [];
+  if (gap === undefined) return results;
+  const doubt = (check: Check, defect: string): Doubt => ({
+    ...check,
+    waiver: 'tlc-defect',
+    reason: `${defect}, and Synod's own search did not confirm the pass. Run without --engine tlc`,
+  });
+  const defect = findTlcDefect(job.model.lowered, version);
+  const missed = `TLC ${version} can miss a violation of liveness, unlike builds of 1.8.0 since December 2026`;
+  const temporal = version < '2026.11.28' ? job.model.unchecked : [];
+  const doubts = [
+    gap,
+    ...(defect === undefined ? [] : [doubt({ kind: 'search', name: 'the search of TLC' }, defect)]),
+    ...temporal.map(({ name }) => doubt({ kind: 'property', name }, missed)),
+  ];
+  return { ...results, doubts };
+}
+
+async function compare(job: Job, passed: PhaseResults): Promise<PhaseResults> {
   // These operators may write files or run commands, which must not happen twice.
   if (
     usedBuiltins(job.model.lowered).some(

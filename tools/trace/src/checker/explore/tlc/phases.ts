@@ -72,7 +72,7 @@ export function tlcPhases(flags: ExploreFlags): Phases {
       durationMs: performance.now() - job.startTime,
     };
     const isDecided = properties.undecided.length + results.postconditions.length === 0;
-    return isDecided && results.outcome.type === 'complete' ? crossCheck(job, results) : results;
+    return isDecided && results.outcome.type === 'complete' ? crossCheck(job, results, version) : results;
   };
 }
 
