@@ -6,7 +6,7 @@
 
 export { filesRead } from './builtins/io.js';
 export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
-export { findIgnoredInput, terminationOption } from './checklist/ignored-input.js';
+export { findIgnoredInput, terminationOption, withTermination } from './checklist/ignored-input.js';
 export { allowancesIn, checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered, newEngine } from './compile.js';
 export { findConditions } from './conditions/find.js';
@@ -93,7 +93,7 @@ export { obstacleTo } from './vacuity/evaluate.js';
 export { unusedActions } from './vacuity/left-out.js';
 export { decisiveSelfComparison } from './vacuity/never-false.js';
 export { type Probe, tautologies, vacuityProbes } from './vacuity/probes.js';
-export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
+export { asymmetricConstant, hiddenVariable, isWholeView, sampledChoice } from './vacuity/reductions.js';
 export { misplacedInvariant } from './vacuity/state-predicates.js';
 export { notSwitchedOff } from './vacuity/switched-off.js';
 export { withContext } from './values/context.js';

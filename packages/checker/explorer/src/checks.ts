@@ -10,17 +10,12 @@ import {
   reasonFor,
   settle,
 } from '@synod/checklist/internal';
-import {
-  checklistFor,
-  innermostConjuncts,
-  isPureLiveness,
-  terminationOption,
-} from '@synod/compiler/internal';
+import { checklistFor, innermostConjuncts, terminationOption } from '@synod/compiler/internal';
 import { mayAbandonLog } from './abandoned-log.js';
 import { conditionsResult } from './conditions.js';
 import { doubtsAbout } from './doubts.js';
-import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
-import { type Doubt, noStatesReason, type PhaseResults } from './phases.js';
+import { type Doubt, enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
+import { noStatesReason, type PhaseResults } from './phases.js';
 import { explorePolicy } from './policy.js';
 import { isPossible, possibilityOf } from './possibilities.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
@@ -82,7 +77,6 @@ export function decideChecks(
     checklist.add(stateSpace);
     checklist.fail(stateSpace);
   }
-  if (results.liveness?.isConstrained === true) listUnfairPrefixes(checklist, job);
   if (violation?.kind === 'unmatched') {
     checklist.add(theLog);
     checklist.fail(theLog);
@@ -101,26 +95,6 @@ export function decideChecks(
   const isNarrowed = (simulate ?? until ?? search.left ?? search.externalEngine) !== undefined;
   const isWhole = !isNarrowed && check?.invariants !== false && check?.properties !== false;
   return record(checklist, job, decide, { isInterrupted, isWhole, doubts });
-}
-
-/**
- * As in TLC, a nested safety formula such as `P => []Q` is checked only on fair behaviours. A constraint can cut all of
- * those off after a violation, and so hide one that lies within it.
- */
-function listUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job): void {
-  if (lowered.fairness.length === 0) return;
-  for (const { name, temporal } of lowered.properties) {
-    if (temporal.every((part) => isPureLiveness(part, lowered.lowering))) continue;
-    const check = {
-      kind: 'transitions',
-      name: `the behaviours that leave the constraints, for property ${name}`,
-    } as const;
-    checklist.remark(
-      check,
-      'constraint',
-      'only fair behaviours within the constraints are checked; write the property as []P or [][A]_v, or remove the fairness',
-    );
-  }
 }
 
 /** A trace specification that gets stuck satisfies its invariants, whatever the rest of the log says. */

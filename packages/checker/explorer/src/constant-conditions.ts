@@ -1,7 +1,6 @@
 // Lists the checks that hold because a condition in them never changes its value.
 import { decisiveSelfComparison, describeFormula, type Probe, tautologies } from '@synod/compiler/internal';
-import type { Job } from './job.js';
-import type { Doubt } from './phases.js';
+import type { Doubt, Job } from './job.js';
 
 export function trueByForm({ model, config }: Job): readonly Doubt[] {
   // The claims of theorems follow these, and may be trivial.

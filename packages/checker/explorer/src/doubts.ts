@@ -1,19 +1,10 @@
 // Lists the reasons why a search without a violation shows less than it seems to.
-import type { Remark } from '@synod/checklist/internal';
-import {
-  asymmetricConstant,
-  describeFormula,
-  hiddenVariable,
-  misplacedInvariant,
-  type Probe,
-  sampledChoice,
-} from '@synod/compiler/internal';
-import { bestEffort } from './best-effort.js';
+import { describeFormula, misplacedInvariant, type Probe, sampledChoice } from '@synod/compiler/internal';
 import { conditionsResult } from './conditions.js';
 import { constantConditions, hasOwnRemark, trueByForm, withCause } from './constant-conditions.js';
-import { type Job, searchRestrictions } from './job.js';
+import { type Doubt, type Job, searchRestrictions } from './job.js';
 import { actionsOutsideNext, deadActions } from './left-out.js';
-import type { Doubt, PhaseResults } from './phases.js';
+import type { PhaseResults } from './phases.js';
 
 /** Empty for a run that failed or was stopped, which claims nothing. */
 export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
@@ -28,7 +19,7 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
     ...(isExhaustive
       ? [
           ...missingWitnesses(job, results),
-          ...unsoundReductions(job),
+          ...(search.reductions ?? []),
           ...randomChoice(job),
           ...standstill(job, results),
         ]
@@ -126,33 +117,6 @@ function withoutWitness(probe: Probe, scope: string): Doubt {
       ? `its premise ${text} is false at the start of every ${unit}${scope}; use a model that starts there, or write ~> or [](… => …) to cover later states`
       : withCause(`its premise ${text} is true in no ${unit}${scope}`, probe.misspelling?.()),
   };
-}
-
-export function unsoundReductions({ model: { lowered }, config, deadline }: Job): readonly Doubt[] {
-  const doubts: Doubt[] = [];
-  const add = (name: string, waiver: Remark, reason: string): void => {
-    doubts.push({ kind: 'search', name, waiver, reason });
-  };
-  if (lowered.symmetry !== undefined) {
-    const name = `the states that ${config.symmetry === undefined ? 'symmetry' : `SYMMETRY ${config.symmetry}`} merges`;
-    const result = bestEffort(deadline)(() => ({ moved: asymmetricConstant(lowered) }));
-    if (result === undefined)
-      add(name, 'asymmetric-constant', 'its effect on the constants could not be evaluated');
-    else if (result.moved !== undefined)
-      add(
-        name,
-        'asymmetric-constant',
-        `it changes the constant ${describeFormula(result.moved)}, so they are not equivalent; permute only interchangeable values`,
-      );
-  }
-  const hidden = hiddenVariable(lowered);
-  if (hidden !== undefined)
-    add(
-      `the states that VIEW ${config.view} merges`,
-      'hidden-variable',
-      `they may differ in ${describeFormula(hidden)}, on which a check or a step depends; add ${lowered.variables[hidden.index]} to the view, or make sure that the difference cannot matter`,
-    );
-  return doubts;
 }
 
 /** A model that only lists states says so with its next-state relation. This one has steps, but takes none. */

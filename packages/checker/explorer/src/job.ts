@@ -1,4 +1,5 @@
-import type { Lowered } from '@synod/compiler';
+import type { Check as ListedCheck, Remark } from '@synod/checklist/internal';
+import type { Formula, Lowered } from '@synod/compiler';
 import {
   type CompiledModel,
   type Modules,
@@ -13,11 +14,18 @@ import {
   lower,
   obstacleTo,
   type Probe,
+  usedBuiltins,
   vacuityProbes,
 } from '@synod/compiler/internal';
 import { type Config, InputError } from '@synod/tla';
 import type { CheckModelOptions, Host } from './options.js';
 import type { Check, Violation } from './result.js';
+
+/** A remark for a check of the model, or for a part of the run that is listed only if it is in doubt. */
+export interface Doubt extends ListedCheck {
+  readonly waiver: Remark;
+  readonly reason: string;
+}
 
 /** A loaded model and the settings for checking it. */
 export interface Request {
@@ -91,6 +99,11 @@ function remainingConfig(request: Request): Config {
 /** The name of the symmetry that reduces the state space, if any. */
 export function symmetryName({ source, options }: Request): string | undefined {
   return source.config.symmetry ?? (options.symmetry === true ? 'symmetric constants' : undefined);
+}
+
+/** An operator that writes a file, which a second search would write again. */
+export function fileWriter({ model }: Job): Formula | undefined {
+  return usedBuiltins(model.lowered).find(({ name }) => name === 'CSVWrite' || name.endsWith('Serialize'));
 }
 
 /** The cfg sections that can hide reachable states from a complete search. Undefined if there are none. */

@@ -3,8 +3,7 @@ import { notSwitchedOff, unusedActions } from '@synod/compiler/internal';
 import { neverEnabled } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { withCause } from './constant-conditions.js';
-import { type Job, searchRestrictions } from './job.js';
-import type { Doubt } from './phases.js';
+import { type Doubt, type Job, searchRestrictions } from './job.js';
 import type { Search } from './search.js';
 
 export function deadActions(job: Job, search: Search): readonly Doubt[] {

@@ -52,8 +52,8 @@ export interface CheckModelOptions extends RemarkOptions, SpecificationOptions {
   /**
    * Treats states as equal if they differ only by a permutation of model values. `SYMMETRY` in the cfg file does not need this option.
    *
-   * The specification is assumed to be symmetric, and this is not verified. If it distinguishes the values of a permuted set, as
-   * `CHOOSE` over that set does, **the search can miss a violation** and report `holds`.
+   * A pass is confirmed by a search without the symmetry, within a budget. Beyond that, the specification is assumed to be
+   * symmetric, and `message` says so.
    */
   readonly symmetry?: boolean | undefined;
   /**

@@ -1,19 +1,12 @@
-import type { Check, Remark } from '@synod/checklist/internal';
 import type { Conjunct, PathState } from '@synod/compiler';
 import type { Ending } from '@synod/compiler/explore/internal';
 import { type Judgements, judgeConditions } from './conditions.js';
-import type { Job } from './job.js';
+import type { Doubt, Job } from './job.js';
 import type { LivenessResult, LivenessViolation } from './liveness/check.js';
 import type { PostconditionResult } from './postcondition.js';
 import type { AlwaysPossibleResult } from './result.js';
 import { hasTemporalProperties, notStarted, type Search, searchStates } from './search.js';
 import type { UnmatchedLine } from './trace.js';
-
-/** A remark for a check of the model, or for a part of the run that is listed only if it is in doubt. */
-export interface Doubt extends Check {
-  readonly waiver: Remark;
-  readonly reason: string;
-}
 
 /** The raw results of all phases of a check. */
 export interface PhaseResults {

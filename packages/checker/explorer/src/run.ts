@@ -1,12 +1,12 @@
 // Checks a model that is already loaded. The web UI runs this too, so nothing that it imports may need Node.
 import type { Conclusion } from '@synod/checklist/internal';
-import { evaluatedFormulas, isTlcGet, usedBuiltins } from '@synod/compiler/internal';
+import { evaluatedFormulas, isTlcGet, usedBuiltins, withTermination } from '@synod/compiler/internal';
 import { listChecks } from './checks.js';
 import { canContinue, stoppedBetweenSearches, withViolations } from './continue.js';
 import { compile, type Job, type Request } from './job.js';
 import { type PhaseResults, type Phases, runPhases, type StopCause, stoppedResults } from './phases.js';
 import type { CheckResult, FoundViolation } from './result.js';
-import { recordSources, type Search } from './search.js';
+import { confirmSearch, isReduced, recordSources, type Search } from './search.js';
 import { listClaims, trialStatesOf, withoutUnevaluable } from './theorems.js';
 import { compileTimeoutResult, stopMessages, toResult } from './verdict.js';
 
@@ -38,10 +38,15 @@ export type Snapshot = (cause: StopCause) => Promise<LoadedRun>;
  * @throws InputError if the model is invalid or unsupported, or an option names a definition that it lacks
  */
 export async function checkLoadedModel(
-  request: Request,
+  written: Request,
   phases: Phases = runPhases,
   onSnapshot?: (snapshot: Snapshot, canSkip: boolean) => Promise<void>,
 ): Promise<LoadedRun> {
+  const { modules, root, config } = written.source;
+  const request = {
+    ...written,
+    source: { ...written.source, config: withTermination(modules, root, config) },
+  };
   let run = await searchOnce(request, [], phases, onSnapshot);
   if (run === undefined) return { ...compileTimeoutResult(request), search: undefined };
   while (needsNextSearch(request, run)) {
@@ -85,16 +90,35 @@ async function searchOnce(
       const run = await conclude({ ...job, options, isSnapshot: true }, results, earlier);
       return needsNextSearch(job, run) ? stopped(run, cause === 'memory' ? 'memory' : 'aborted') : run;
     };
-  const results = await phases(
+  const found = await phases(
     job,
     onSnapshot && ((search, canSkip) => onSnapshot(snapshotOf(search), canSkip)),
   );
+  const results = await confirmed(job, found, (search) => onSnapshot?.(snapshotOf(search), false));
   const { outcome } = results;
   const retry = outcome.type === 'error' && withoutUnevaluable(request, job, outcome.path.slice(-1));
   if (retry) return searchOnce(retry, earlier, phases, onSnapshot);
   const logs =
     recordSources(job).length === 0 ? undefined : (await import('./log-match.js')).matchLogs(job, results);
   return conclude(job, { ...results, logs }, earlier);
+}
+
+/** A reduction is the user's claim, so a pass under it is confirmed by a search without it. */
+async function confirmed(
+  job: Job,
+  results: PhaseResults,
+  onSearch: (search: Search) => unknown,
+): Promise<PhaseResults> {
+  const { outcome, search: first } = results;
+  const isPass = outcome.type === 'complete' && (first.left ?? 0) === 0;
+  if (!isPass || !isReduced(job.model) || first.reductions !== undefined) return results;
+  await onSearch(first);
+  const search = await confirmSearch(job, first);
+  const isAborted = search.hiddenBy === undefined && job.options.signal?.aborted === true;
+  await onSearch(search);
+  return isAborted
+    ? stoppedResults(job, search, 'interrupt')
+    : { ...results, search, outcome: search.ending, durationMs: performance.now() - job.startTime };
 }
 
 async function conclude(

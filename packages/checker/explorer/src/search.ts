@@ -21,18 +21,17 @@ import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
 import type { LivenessResult } from './liveness/check.js';
+import type { Confirmable } from './reduction.js';
 import type { Stats } from './result.js';
 import type { TimedOptions } from './simulation/timed.js';
 
 /** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
-export interface Search extends EngineExploration {
+export interface Search extends Confirmable {
   readonly walks?: number;
   /** Present after a simulation with a duration. */
   readonly timed?: Omit<NonNullable<Stats['simulation']>, 'neverTaken'>;
   /** Present after a simulation. */
   readonly tlc?: TlcValues;
-  /** Present if another program did the search, such as `TLC 2.18`. */
-  readonly externalEngine?: string;
   /** Present if the temporal properties were already decided during the search. */
   readonly liveness?: LivenessResult | undefined;
   /** With `conditions`: the graph of a complete search. Unlike `graph`, it may be reduced by VIEW or SYMMETRY. */
@@ -77,8 +76,7 @@ async function explore(
   onSearch: (search: Search) => void,
 ): Promise<Search> {
   const { model, options } = job;
-  const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
-  const memory = stop.memory ?? Math.floor((machineMemory() * (options.memoryPercent ?? 50)) / 100);
+  const { depthFirst = false, onProgress, onPrint } = options;
   const recordsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
   // The `alwaysPossible` check (AG EF) needs all states, so an early liveness violation must not end the search.
   const partialChecker =
@@ -86,17 +84,14 @@ async function explore(
       ? (await import('./liveness/check.js')).partialGraphChecker()
       : undefined;
   const { graph, partialGraph, ...found } = await exploreEngine(model.engine, {
+    ...searchOptions(job),
     ...stop,
     ...(onPrint === undefined ? {} : { onPrint }),
     ...(maxDepth !== undefined && { maxDepth }),
-    limit,
-    memory,
-    check: engineChecks(job),
     depthFirst,
     steps: recordsGraph || options.conditions === true,
     keepStates: recordSources(job).length > 0,
     onPartialGraph: partialChecker?.onPartialGraph,
-    ...threadOptions(job),
     onProgress: ({ queue, ...counts }) => {
       onProgress?.({ states: counts.distinct, depth: counts.depth, queued: queue });
       onSearch({ ...notStarted, ...counts });
@@ -112,30 +107,27 @@ async function explore(
   const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
   if (!needsGraph || recordsGraph || search.ending.type !== 'complete' || search.left !== undefined)
     return { ...search, liveness: partialChecker?.violation(), atomCache: partialChecker?.atomCache };
-  // Limit the second search, because the unreduced graph may be infinite.
-  const unreduced = await unreducedGraph(model, {
-    ...stop,
-    memory,
-    limit: Math.min(limit, 20_000 + 50 * search.distinct),
-  });
-  return { ...search, ...unreduced };
+  // A depth-first search records no graph either.
+  return searchAgain(job, search, { ...stop, steps: true });
 }
 
-/**
- * With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behaviour, so liveness checking needs a second,
- * unreduced search. A second search is also needed after a depth-first search, which records no graph.
- */
-async function unreducedGraph(
-  { engine }: CompiledModel,
-  limits: EngineExploreOptions,
-): Promise<Pick<Search, 'graph' | 'memoryLimit'>> {
-  const { graph, left, memoryLimit } = await exploreEngine(
-    { ...engine, view: undefined, representative: undefined, possibilities: undefined },
-    { ...limits, check: { invariants: false, properties: false, deadlock: false }, steps: true },
+/** Confirms a complete search that has not been confirmed yet. It may be that of another engine. */
+export function confirmSearch(job: Job, search: Search): Promise<Search> {
+  const { deadline, options, host } = job;
+  return host.aroundSearch((onInterrupt) =>
+    searchAgain(job, search, { deadline, onInterrupt, ...(options.signal && { signal: options.signal }) }),
   );
-  if (memoryLimit !== undefined) return { memoryLimit };
-  // TLCSet("exit", TRUE) leaves the graph incomplete.
-  return graph !== undefined && left === undefined ? { graph } : {};
+}
+
+async function searchAgain(job: Job, search: Search, limits: EngineExploreOptions): Promise<Search> {
+  const { searchUnreduced } = await import('./reduction.js');
+  return searchUnreduced(job, search, { ...searchOptions(job), ...limits });
+}
+
+function searchOptions(job: Job): EngineExploreOptions {
+  const { maxStates: limit = Number.POSITIVE_INFINITY, memoryPercent = 50 } = job.options;
+  const memory = Math.floor((machineMemory() * memoryPercent) / 100);
+  return { limit, memory, check: engineChecks(job), ...threadOptions(job) };
 }
 
 async function runSimulation(

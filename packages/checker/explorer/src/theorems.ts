@@ -2,21 +2,16 @@
 import type { Check, Checklist } from '@synod/checklist/internal';
 import { exploreEngine, type PathState } from '@synod/compiler/explore/internal';
 import { describeFormula, newEngine, obstacleTo } from '@synod/compiler/internal';
-import { claimKey, type Job, type Request } from './job.js';
+import { claimKey, fileWriter, type Job, type Request } from './job.js';
 
 /** A claim gets about a second for this many states. */
 const trialStates = 500;
 const maxWork = 4e8;
 
 /** The first states of a depth-first search, whose values grow sooner than those of a breadth-first one. */
-export async function trialStatesOf({
-  claims,
-  model,
-  deadline,
-  options,
-  host,
-}: Job): Promise<readonly PathState[]> {
-  if (claims.every(({ obstacle }) => obstacle !== undefined)) return [];
+export async function trialStatesOf(job: Job): Promise<readonly PathState[]> {
+  const { claims, model, deadline, options, host } = job;
+  if (claims.every(({ obstacle }) => obstacle !== undefined) || fileWriter(job) !== undefined) return [];
   const { forSearch: _, ...engine } = newEngine(model);
   const states: PathState[] = [];
   const holds = (words: Int32Array, at: number): boolean =>

@@ -48,7 +48,9 @@ async function resultOf(
     const counterexample = await counterexampleOf(job, results, violation);
     return {
       verdict: 'violated',
-      message: withModelName(violationMessage(job, violation, counterexample)),
+      message: withModelName(
+        [violationMessage(job, violation, counterexample), ...hiddenNote(results)].join('; '),
+      ),
       violation,
       counterexample,
       ...details,
@@ -224,6 +226,12 @@ async function detailsOf(
   };
 }
 
+function hiddenNote({ search: { hiddenBy } }: PhaseResults): readonly string[] {
+  return hiddenBy === undefined
+    ? []
+    : [`${hiddenBy} hid this behaviour, which a search without the reduction found`];
+}
+
 function warningsOf(job: Job, results: PhaseResults, violation: Violation | undefined): readonly string[] {
   const { search, liveness, postconditions } = results;
   const restrictions = searchRestrictions(job);
@@ -234,6 +242,7 @@ function warningsOf(job: Job, results: PhaseResults, violation: Violation | unde
   return [
     ...job.model.warnings,
     ...logWarnings(results),
+    ...hiddenNote(results),
     ...(theorem ? [`the theorem on line ${theorem.line} of ${theorem.file} claims this invariant`] : []),
     ...(violation?.kind === 'unmatched'
       ? ['if only a prefix of the log has to match, add to the cfg file: \\* synod: allow unmatched-records']

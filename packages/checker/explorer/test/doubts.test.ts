@@ -125,28 +125,6 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['PROPERTY P', raw`C(x)!Init /\ «y = 0¦y >= 0»`],
     ['PROPERTY P', raw`\A i \in 1..2 : C(i * x)!«Small¦Init»`],
   ],
-  'asymmetric-constant': [
-    ['INVARIANT P SYMMETRY Q', raw`\A n \in Node : <<x, n>> # <<50, c>> Q == Permutations(«Node¦{a, b}»)`],
-    [
-      'INVARIANT P SYMMETRY Q',
-      raw`\A f \in [«{a}¦Node» -> {x}] : f \in [DOMAIN f -> Nat] Q == Permutations(Node)`,
-    ],
-  ],
-  'hidden-variable': [
-    ['INVARIANT P VIEW Q', 'y >= 0 Q == [first |-> x, second |-> «0¦y»]'],
-    ['INVARIANT P VIEW Q', '«y¦y % 2» >= 0 Q == <<x, y % 2>>'],
-    ['VIEW P', '<<x«¦, y»>>'],
-    ['INIT Init NEXT Up VIEW P', '<<x«¦, TLCGet("level")»>>'],
-    ['INIT Init NEXT P VIEW Q', raw`Up «\/ Right¦» Q == <<x, TLCGet("level")>>`],
-    ['INIT Init NEXT P VIEW Q', raw`Up «\/ (x = 0 /\ x' = 1 /\ UNCHANGED y)¦» Q == <<x, TLCGet("level")>>`],
-    ['INIT Init NEXT P VIEW Q', raw`Up «\/ (Up \cdot Up)¦» Q == <<x, TLCGet("level")>>`],
-    ['INIT P NEXT Up VIEW Q', raw`x = 0 /\ y «\in 0..1¦= 1» Q == <<x, TLCGet("level")>>`],
-    ['INIT Init NEXT P VIEW Q INVARIANT R', raw`x' = 1 - x /\ y' = y + 1 Q == x R == «y¦x» < 5`],
-    ['INIT Init NEXT P VIEW Q', raw`y' \in {y, y + 1} /\ x' = «y¦x» \div 3 Q == x`],
-    ['INIT Init NEXT P VIEW Q', raw`\E i \in 0..«y¦x» : y' = i /\ x' = i Q == x`],
-    ['INIT Init NEXT P VIEW Q', raw`y' = 1 /\ x' = 2 * y Q == «x¦x % 2»`],
-    ['INIT Init NEXT Right VIEW Q ACTION_CONSTRAINT P', '«y¦x» = 0 Q == x'],
-  ],
   'random-choice': [
     ['INIT Init NEXT Q', raw`RandomElement(1..3) Q == y' = y /\ x' = «RandomElement(1..3)¦P»`],
     ['INIT Init NEXT P', raw`LET r == «Guess(1..3)¦1» IN y' = y /\ x' = r`],

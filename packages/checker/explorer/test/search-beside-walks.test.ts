@@ -84,16 +84,16 @@ it('stops the search when the walks end', async () => {
   expect([passed, stats.walks, stats.simulation?.search?.end]).toEqual([[], 30, 'stopped']);
 });
 
-it('lets the walks find what an unsound view hides from the search', async () => {
+it('finds what an unsound view hides from the search', async () => {
   const run = (bound: number): Promise<CheckResult> => {
     const text = `VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = 1 - x /\\ y' = (y + 1) % 9\nP == y < ${bound}`;
     return timed(model(`${text}\nV == x`, 'INIT Init NEXT Next INVARIANT P VIEW V'), { walks: 5 });
   };
   expect((await run(8)).verdict).toBe('violated');
-  expect(await run(9)).toMatchObject({ verdict: 'holds', stats: { states: 2, walks: 5 } });
+  expect(await run(9)).toMatchObject({ verdict: 'holds', stats: { states: 2 } });
 });
 
-it('lets the walks find what a symmetry hides although nothing puts it in doubt', async () => {
+it('finds what a symmetry hides although nothing puts it in doubt', async () => {
   const run = (allowed: string): Promise<CheckResult> => {
     const text = String.raw`CONSTANT N
 VARIABLES s, first, pick
@@ -112,18 +112,6 @@ P == pick \subseteq ${allowed}`;
   });
 });
 
-it('is inconclusive if the walks are stopped while they test a doubtful view', async () => {
-  const text =
-    "VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = 1 - x /\\ y' = (y + 1) % 9\nP == y < 9\nV == x";
-  const controller = new AbortController();
-  const options = { workers: 1, simulate: { durationMs: 1e9 }, signal: controller.signal };
-  const result = await checkModel(model(text, 'INIT Init NEXT Next INVARIANT P VIEW V'), {
-    ...options,
-    onProgress: () => controller.abort(),
-  });
-  expect(result.verdict).toBe('inconclusive');
-});
-
 it('is inconclusive without an initial state', async () => {
   const spec = model("VARIABLE x\nInit == x \\in {}\nNext == x' = x", 'INIT Init NEXT Next');
   expect((await timed(spec)).verdict).toBe('inconclusive');
@@ -136,7 +124,7 @@ Next == x' = 1 - x /\ n' = n + 1
 Spec == x = 0 /\ n = 0 /\ [][Next]_<<x, n>>
 P == x = 0 => <>(x = ${goal})
 V == x`;
-    return timed(model(text, 'SPECIFICATION Spec PROPERTY P VIEW V'), { walks: 10_000, depth: 5 });
+    return timed(model(text, 'SPECIFICATION Spec PROPERTY P VIEW V'), { walks: 60_000, depth: 5 });
   };
   expect((await run(2)).verdict).toBe('violated');
   const stats = { simulation: { search: { end: 'memory' } } };

@@ -16,6 +16,16 @@ export const doubts = {
   'no-abstract-step': 'the abstract specification never takes a step',
   /** A `PROPERTY` is a state predicate that is false in a later state. List it under `INVARIANT`, or write `[]P`. */
   'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
+  /**
+   * The `SYMMETRY` changes a constant that an action or a check uses, and the [search without it](vacuity.md#unsound-reductions)
+   * did not finish; or that search timed out. Allowing this skips that search.
+   */
+  'asymmetric-constant': 'the symmetry changes a constant',
+  /**
+   * The `VIEW` hides a variable that a check or a step depends on, and the [search without it](vacuity.md#unsound-reductions)
+   * did not finish; or that search timed out. Allowing this skips that search.
+   */
+  'hidden-variable': 'the view hides a variable that is read',
   /** An action or the initial predicate uses an operator such as `RandomElement`, so an exhaustive search saw only one of its outcomes. */
   'random-choice': 'only one outcome of a random choice was tried',
   /**
@@ -27,8 +37,6 @@ export const doubts = {
   'unused-override': 'this entry of the cfg file has no effect',
   /** The PlusCal translator, which needs Java, was not available, and no checksum ties the algorithm to its translation. */
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
-  /** The PlusCal option `termination` asks for a check, but the cfg file lacks `PROPERTY Termination`. */
-  'pluscal-option': 'the cfg file does not list the property that this option asks for',
   /**
    * With `--engine tlc`: the model has something that [this TLC can get wrong](checker-details.md#the-tlc-engine), such as a
    * liveness property, and Synod's own search did not confirm the pass.
@@ -102,12 +110,13 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'no-fair-behaviour',
     'no-abstract-step',
     'initial-states-only',
+    'asymmetric-constant',
+    'hidden-variable',
     'random-choice',
     'unmatched-records',
     'tlc-defect',
     'unused-override',
     'no-translator',
-    'pluscal-option',
   ],
   equivalence: [
     'no-abstract-step',

@@ -4,6 +4,7 @@ export const scopes = {
   option: 'disabled by an option',
   simulation: 'random walks are not exhaustive',
   exit: 'TLCSet("exit", TRUE) left states unexplored',
+  reduction: 'the reduction was taken as given, as TLC takes it from the cfg file',
   'unevaluated-assumption': 'it cannot be evaluated',
   'checksum-only': 'the PlusCal translation was compared only by its checksum',
   'vacuity-unknown': 'the pass may be vacuous',

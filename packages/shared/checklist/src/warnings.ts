@@ -13,12 +13,6 @@ export const warnings = {
   'unreached-premise': 'its premise is never true',
   /** With `--conditions`: a condition of an action [decides nothing](untested-conditions.md) in this model, or could not be judged. */
   'untested-condition': 'the model is too small to test it, or it is redundant',
-  /** The `SYMMETRY` changes a constant that an action or a check uses, so it may hide a violation. */
-  'asymmetric-constant': 'the symmetry changes a constant',
-  /** The `VIEW` hides a variable that a check or a step depends on, so it may hide a violation. */
-  'hidden-variable': 'the view hides a variable that is read',
-  /** As in TLC, a property such as `P => []Q` is checked only on fair behaviours that stay within the constraints. */
-  constraint: 'a constraint excludes them from the model',
   /** A module's PlusCal translation differs from a fresh one only in fairness or termination, which the translator's options also change. */
   'translation-differs':
     "the PlusCal translation differs from the translator's output only as its options can",

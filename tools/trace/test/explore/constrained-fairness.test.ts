@@ -15,7 +15,7 @@ Moves == <>(n = 1)
 
 it.each([
   ['Unfair', 'StaysZero', 1, []],
-  ['Fair', 'StaysZero', 2, ['no-fair-behaviour', 'constraint']],
+  ['Fair', 'StaysZero', 1, []],
   ['Fair', 'Moves', 2, ['no-fair-behaviour']],
 ])('under a constraint, %s and %s exit with %i and the remarks %j', (spec, property, exitCode, waivers) =>
   withFolder(async (dir) => {

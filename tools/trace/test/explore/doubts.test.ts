@@ -77,8 +77,8 @@ describe.each(models)('%s', (doubt, definitions, cfg) => {
   });
 });
 
-it('covers the doubts that need neither a log nor the translator', () => {
-  const others = ['unmatched-records', 'no-translator', 'pluscal-option'];
+it('covers the doubts that need no log, translator or large model', () => {
+  const others = ['unmatched-records', 'no-translator', 'asymmetric-constant', 'hidden-variable'];
   expect([...new Set(models.map(([doubt]) => doubt)), ...others].toSorted()).toEqual(
     raisedBy.model.toSorted(),
   );
@@ -92,13 +92,23 @@ it.each([
   expect((await run(`${abstract}\n${definitions}`, 'PROPERTY P')).status).toBe(status);
 });
 
-it.each([['THEOREM Spec => [](x < «2¦3»)', '']])(
-  'computes the answer for %s %s',
-  async (definitions, cfg) => {
-    expect((await run(faulty(definitions), faulty(cfg))).status).toBe(1);
-    expect((await run(correct(definitions), correct(cfg))).status).toBe(0);
-  },
-);
+it.each([
+  ['THEOREM Spec => [](x < «2¦3»)', ''],
+  ['V == x > 0 P == x < «2¦3»', 'VIEW V INVARIANT P'],
+  [
+    raw`CONSTANT N Sym == Permutations(N) I == x \in N \X {0} A == x' = <<x[1], 1>>
+    P == x[2] = 1 => x[1] «= CHOOSE n \in N : TRUE¦\in N»`,
+    'INIT I NEXT A SYMMETRY Sym INVARIANT P CONSTANT N = {a, b}',
+  ],
+  [
+    raw`A == x' \in IF x = 0 THEN {1, 2} ELSE IF x = 1 THEN {} ELSE {x + 1} S == Init /\ [][A]_x /\ WF_x(A)
+    C == x < 5 P == [](x = 2 => [](x < «4¦5»))`,
+    'SPECIFICATION S CONSTRAINT C PROPERTY P CHECK_DEADLOCK FALSE',
+  ],
+])('computes the answer for %s %s', async (definitions, cfg) => {
+  expect((await run(faulty(definitions), faulty(cfg))).status).toBe(1);
+  expect((await run(correct(definitions), correct(cfg))).status).toBe(0);
+});
 
 it('passes a search that the model stops, and says so', async () => {
   const { status, texts } = await run('C == TLCSet("exit", x = 1)', 'CONSTRAINT C');
@@ -165,14 +175,12 @@ Inv == l < 5
   expect(result.message.includes('only 2 of its 3 records')).toBe(verdict !== 'holds');
 });
 
-describe('a PlusCal algorithm', () => {
-  const algorithm = '(* --algorithm A { { skip } } *)\nTermination == <>(x = 2)';
-
-  it.each([
-    ['', 2],
-    ['PROPERTY Termination', 0],
-    ['\n\\* synod: allow pluscal-option', 0],
-  ])('with the option termination and the cfg text %j has the exit code %i', async (cfg, status) => {
-    expect((await run(`(* PlusCal options (termination) *)\n${algorithm}`, cfg)).status).toBe(status);
-  });
-});
+it.each(['', 'PROPERTY Termination', 'INIT Init NEXT Next'])(
+  'checks the PlusCal option termination with the cfg text %j',
+  async (cfg) => {
+    const text =
+      '(* PlusCal options (termination) *)\n(* --algorithm A { { skip } } *)\nTermination == <>(x = «3¦2»)';
+    expect((await run(faulty(text), cfg)).status).toBe(1);
+    expect((await run(correct(text), cfg)).status).toBe(0);
+  },
+);

@@ -22,7 +22,7 @@ it('lists seven checks that cannot fail, each with its line', async () => {
 });
 
 it.each([
-  ['constraint', []],
+  ['unreached-premise', []],
   ['never-enabled', ['Void']],
   ['suspicious', ['Void', 'SellPair']],
 ])('lists what the model leaves out, and --deny %s refuses %j', async (deny, denied) => {

@@ -36,7 +36,7 @@ it.each([
   ['INSTANCE Abs WITH K <- 1 Nine == 9', 'CONSTANT Limit <- [Abs]Nine', []],
   ['INSTANCE Abs WITH K <- 1 Nine == 9 P == Limit > 3', 'CONSTANT Limit <- Nine', []],
   ['INSTANCE Abs WITH K <- 1 P == TRUE', 'CONSTANT Bounded <- P INVARIANT Bounded', []],
-  [`(* PlusCal options (sf, -termination) *) ${algorithm}`, '', ['pluscal-option']],
+  [`(* PlusCal options (sf, -termination) *) ${algorithm}`, '', ['undecided']],
   [`(* PlusCal options (termination) *) ${algorithm}`, 'PROPERTY Live', []],
   [`(* PlusCal options (wf) *) ${algorithm}`, '', []],
 ])('%s with the cfg file "%s" has the findings %j', async (root, cfg, expected) => {

@@ -102,6 +102,24 @@ export function whyUnused(path: string, root: Scope, config: Config): string | u
 const terminationPattern = /\bPlusCal\s+options\s*\([^)]*\btermination\b/i;
 
 /** The translator implements this option by adding a PROPERTY to the cfg file, which Synod never writes. */
+export function withTermination(modules: Modules, root: string, config: Config): Config {
+  if (terminationOption(modules, root, config).length === 0) return config;
+  const { names } = link(modules, root, config).scope;
+  const { init, next, properties } = config;
+  // Termination needs the fairness of the translator's Spec, which must not weaken another property.
+  const isPlain = init === 'Init' && next === 'Next' && properties.length === 0 && names.has('Spec');
+  const specification = isPlain ? 'Spec' : config.specification;
+  if (specification === undefined || !names.has('Termination')) return config;
+  return {
+    ...config,
+    specification,
+    init: undefined,
+    next: undefined,
+    properties: [...properties, 'Termination'],
+  };
+}
+
+/** The check that the option asks for, if the cfg file lacks it. */
 export function terminationOption(modules: Modules, root: string, config: Config): readonly Unchecked[] {
   if (!modules.values().some(({ lines }) => terminationPattern.test(lines.join('\n')))) return [];
   const { names, context } = link(modules, root, config).scope;
@@ -116,7 +134,7 @@ export function terminationOption(modules: Modules, root: string, config: Config
       if (entity?.type === 'definition') for (const inner of namesIn(entity.definition.body)) used.add(inner);
     }
     const line = text.slice(0, start).split('\n').length;
-    const reason = `the PlusCal options on line ${line} of ${module.name} ask for it, but the cfg file does not. Add PROPERTY ${name}`;
-    return used.has(name) ? [] : [remarkOn({ kind: 'property', name }, 'pluscal-option', reason)];
+    const reason = `the PlusCal options on line ${line} of ${module.name} ask for it, but the model lacks it or its fairness. Translate the algorithm, and write SPECIFICATION Spec in the cfg file`;
+    return used.has(name) ? [] : [{ kind: 'property', name, status: 'undecided', reason }];
   });
 }

@@ -137,7 +137,7 @@ function replacements(
 ): (theorem: Statement) => string | undefined {
   const { names } = link(modules, root).scope;
   const replaced = [
-    ...config.substitutions.map(({ constant }) => constant),
+    ...config.substitutions.map((substitution) => substitution.constant),
     ...Object.keys(config.constants),
   ];
   const definitions = replaced.filter((name) => {

@@ -6,7 +6,6 @@ import type { Plan } from '../ir/plan.js';
 import { componentsOf } from '../ir/substitute.js';
 import { subplans } from '../ir/traverse.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
-import { isTlcGet } from '../lower/tlc-get.js';
 import { InternTable } from '../values/intern-table.js';
 import { GroupAction } from '../values/symmetry.js';
 import { isLazy, type Value } from '../values/types.js';
@@ -61,9 +60,7 @@ export function asymmetricConstant(lowered: Lowered): Formula | undefined {
 export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefined {
   const { view, next, actionConstraints, lowering } = lowered;
   if (view === undefined) return undefined;
-  const parts = keptBy(view.body, lowered);
-  const counters = parts.some((part) => isTlcGet(part, ['level'])) ? stepCounters(lowered) : [];
-  const kept = new Set([...parts.map(identityOf), ...counters]);
+  const kept = new Set(keptBy(view.body, lowered).map(identityOf));
   const hiddenIn = (roots: readonly Formula[]): readonly Formula<'variable'>[] =>
     reachableFormulas(roots, (formula) => (kept.has(identityOf(formula)) ? [] : undefined))
       .filter((formula) => formula.op === 'variable')
@@ -76,28 +73,10 @@ export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefine
   return hiddenIn(safetyFormulas(lowered))[0] ?? hiddenIn(inputs).find(({ index }) => !viewed.has(index));
 }
 
-/** The variables that the level determines: each starts at one constant, and every step adds 1 to it. */
-function stepCounters({ init, next, variables }: Lowered): readonly number[] {
-  if (next === undefined) return [];
-  const flatten = (plan: Plan): readonly Plan[] => [plan, ...subplans(plan).flatMap(flatten)];
-  const [initial, steps] = [flatten(init), flatten(next)];
-  // A composition of actions may count twice in one step.
-  if (steps.some(({ step }) => step === 'between')) return [];
-  return [...variables.keys()].filter((index) => {
-    const assignedIn = (plans: readonly Plan[]): readonly Formula[] =>
-      plans.flatMap((plan) => (plan.step === 'assign' && plan.variable === index ? [plan.value] : []));
-    const starts = new Set(assignedIn(initial).map(literalOf));
-    const isIncrement = (value: Formula): boolean =>
-      value.op === 'builtin' &&
-      value.name === '+' &&
-      value.arguments.some((operand) => identityOf(operand) === index) &&
-      value.arguments.some((operand) => literalOf(operand) === 1);
-    return starts.size === 1 && !starts.has(undefined) && assignedIn(steps).every(isIncrement);
-  });
-}
-
-function literalOf(formula: Formula): unknown {
-  return formula.op === 'constant' ? formula.value : undefined;
+/** Whether the VIEW determines every variable, so that it merges no states. */
+export function isWholeView(lowered: Lowered): boolean {
+  const kept = new Set(lowered.view && keptBy(lowered.view.body, lowered).map(identityOf));
+  return lowered.variables.every((_, index) => kept.has(index));
 }
 
 function identityOf(formula: Formula): number | string {

@@ -14,6 +14,7 @@ import { bestEffort } from '../best-effort.js';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';
 import { explainViolation } from './explain.js';
+import { isFairness, safetyPart } from './safety-part.js';
 import { type FairBehaviours, falseFormula, findFairBehaviours } from './witnesses.js';
 
 /** An infinite behaviour that violates a property. */
@@ -222,6 +223,9 @@ interface GraphCheckOptions {
   readonly onResult: (result: LivenessResult) => void;
 }
 
+const anyContinuation =
+  'these states violate the property however the behaviour continues, so fairness does not matter';
+
 function checkGraph(
   graph: ExploredGraph,
   { isComplete = false, skip = [], explainFairness = false, atomCache, onResult }: GraphCheckOptions,
@@ -245,7 +249,11 @@ function checkGraph(
     }
   };
   for (const property of open) {
-    const verdict = temporal.check({ given: fairness, property: property.formula });
+    const fair = temporal.check({ given: fairness, property: property.formula });
+    // The fair continuations of a violation may all lie beyond the graph.
+    const isCut = fair.holds && fairness.length > 0 && (isConstrained || !isComplete);
+    const given = fairness.filter((condition) => !isFairness(condition));
+    const verdict = isCut ? temporal.check({ given, property: safetyPart(property.formula) }) : fair;
     if (verdict.holds) {
       held.push(property.name);
       continue;
@@ -255,7 +263,10 @@ function checkGraph(
     attempt(() =>
       onResult({
         ...result,
-        violation: { ...violation, reasons: reasonsFor(temporal, property, verdict.lasso) },
+        violation: {
+          ...violation,
+          reasons: [...reasonsFor(temporal, property, verdict.lasso), ...(isCut ? [anyContinuation] : [])],
+        },
       }),
     );
     explainHeld();

@@ -1,9 +1,8 @@
 // Runs the exhaustive search and the walks of a timed simulation in turns, and picks the result that says more.
 import { defaultDepth, heapOf, machineMemory, newEngine, Turn } from '@synod/compiler/internal';
-import { unsoundReductions } from '../doubts.js';
 import type { Job } from '../job.js';
 import type { SearchBesideWalks } from '../result.js';
-import { isReduced, type Search, type SearchLimits } from '../search.js';
+import type { Search, SearchLimits } from '../search.js';
 
 interface Sides {
   readonly threads: number;
@@ -17,9 +16,6 @@ const maxThreadShare = 0.8;
 const maxBytes = 128 * 2 ** 20;
 const maxMemoryShare = 1 / 16;
 
-/** The work of the walks after a complete search of a reduced model, in the unit of `Stepper.work`. */
-const workAfterReduction = 200_000;
-
 export async function searchAndWalk(job: Job, { threads, explore, walk }: Sides): Promise<Search> {
   const share = Math.min(searchShare * threads, maxThreadShare);
   const [searchTurn, walkTurn] = Turn.pair(share);
@@ -29,15 +25,7 @@ export async function searchAndWalk(job: Job, { threads, explore, walk }: Sides)
   const searching = async (): Promise<Searched> => {
     try {
       const searched = await searchWithinLimits(job, explore, signal, searchTurn);
-      const { result } = searched;
-      if (result === undefined) return searched;
-      // The walks apply no reduction, so they can still find what an unsound one hides.
-      if (!hasFinding(result) && isReduced(job.model)) {
-        if (unsoundReductions(job).length > 0) return searched;
-        searchTurn.spend((workAfterReduction * share) / (1 - share));
-        await searchTurn.pass();
-      }
-      controller.abort('decided');
+      if (searched.result !== undefined) controller.abort('decided');
       return searched;
     } catch (error) {
       abort();

@@ -84,11 +84,8 @@ function stepRows({ result, source: { config } }: Report): readonly (readonly [s
   if (stats.simulation === undefined) return [];
   const { steps, neverTaken, search, unguided } = stats.simulation;
   const isReduced = (config.view ?? config.symmetry ?? result.symmetry) !== undefined;
-  if (search?.end === 'verdict') {
-    const after = `, after the walks took ${thousands(steps)} steps to look for what the VIEW or SYMMETRY hides`;
-    const hasTested = isReduced && result.verdict === 'holds';
-    return [['search', `the exhaustive search beside the walks decided the run${hasTested ? after : ''}`]];
-  }
+  if (search?.end === 'verdict')
+    return [['search', 'the exhaustive search beside the walks decided the run']];
   const actions = neverTaken.length === 0 ? '' : `; actions never taken: ${neverTaken.join(', ')}`;
   const rows: [string, string][] = [['steps', `${thousands(steps)}${actions}`]];
   if (search !== undefined && search.depth > 0 && result.verdict !== 'violated') {

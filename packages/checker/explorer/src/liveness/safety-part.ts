@@ -1,0 +1,15 @@
+import type { Temporal } from '@synod/compiler';
+
+/** Weakens a formula, or its negation, to what a finite behaviour can violate: eventualities and fairness count as true. */
+export function safetyPart(formula: Temporal, isPositive = true): Temporal {
+  if ('items' in formula)
+    return { ...formula, items: formula.items.map((item) => safetyPart(item, isPositive)) };
+  if (formula.type === 'not') return { ...formula, of: safetyPart(formula.of, !isPositive) };
+  if ('of' in formula && (formula.type === 'always') === isPositive)
+    return { ...formula, of: safetyPart(formula.of, isPositive) };
+  const isLive = 'of' in formula || formula.type === 'fair';
+  return isLive ? { type: isPositive ? 'and' : 'or', items: [], span: formula.span } : formula;
+}
+
+export const isFairness = (formula: Temporal): boolean =>
+  formula.type === 'fair' || ('items' in formula && formula.items.some(isFairness));
