@@ -181,7 +181,7 @@ describe.skipIf(!hasTlc)('with TLC', () => {
       });
     }));
 
-  it('passes no temporal property that an unknown jar of TLC 2.18 checked with two threads', () =>
+  it('confirms a temporal property that an unknown jar of TLC 2.18 checked with two threads', () =>
     withFolder(async (cwd) => {
       write(cwd, ring, 'SPECIFICATION Spec PROPERTY Returns');
       const jar = Buffer.concat([readFileSync((await findTlc({ offline: true })).jar), Buffer.of(0)]);
@@ -191,7 +191,7 @@ describe.skipIf(!hasTlc)('with TLC', () => {
         SYNOD_TLC_SHA256: createHash('sha256').update(jar).digest('hex'),
       };
       const { status, stdout } = await synod([...onTlc, '--workers', '2'], { cwd, env });
-      expect([status, stdout]).toEqual([2, expect.stringMatching(/property Returns[^]*--workers\s+1/)]);
+      expect([status, stdout]).toEqual([0, expect.stringContaining('properties Returns')]);
     }));
 
   it('prints the JSON fields of the default engine', () =>

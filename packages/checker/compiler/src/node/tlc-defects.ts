@@ -1,7 +1,6 @@
 // Finds the formulas that TLC can evaluate wrongly without saying so.
 import { type Config, InputError } from '@synod/tla';
 import { bindInternTable } from '../codegen/run.js';
-import { contains } from '../ir/analysis.js';
 import type { Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { evaluatedFormulas, usedBuiltins } from '../ir/used-formulas.js';
@@ -62,13 +61,8 @@ function mayApplyLazyUpdate(lowered: Lowered): boolean {
       part.arguments.some((inner) => isUpdatedLambda(inner, true))
     );
   };
-  const isLazySet = (part: Formula): boolean =>
-    /^(?:SUBSET|UNION|Nat|Int|product|functionSet|recordSet)$/.test(
-      part.op === 'builtin' ? part.name : part.op,
-    );
-  return evaluatedFormulas(lowered).some((part) =>
-    part.op === 'function'
-      ? lowered.view !== undefined && part.bounds.some(({ set }) => contains(set, isLazySet))
-      : part.op === 'apply' && isUpdatedLambda(part.function, false),
+  return (
+    lowered.view !== undefined ||
+    evaluatedFormulas(lowered).some((part) => part.op === 'apply' && isUpdatedLambda(part.function, false))
   );
 }

@@ -8,6 +8,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { listTranslations } from '../checklist/translation.js';
 import { loadModules } from '../resolve/load-modules.js';
 import { type LoadOptions, loadSpecification } from './load.js';
+import { translateModule } from './translate-module.js';
 
 const tlc = await findTlc({ offline: true }).catch(() => undefined);
 const mail = readFileSync(new URL('../../test/pluscal/Mail.tla', import.meta.url), 'utf8');
@@ -115,3 +116,14 @@ it('lists no check for a comment that only mentions an algorithm', async () => {
   const { modules } = await loadSpecification(join(writeFiles({ 'M.tla': text }), 'M.tla'));
   expect(modules.get('M')?.translation).toBeUndefined();
 });
+
+it.skipIf(tlc === undefined)(
+  'does not take a translation without a checksum for an unedited one',
+  async () => {
+    const text = edited([
+      [/ \(chksum.*/, ''],
+      ['\\* END TRANSLATION', 'Crash == UNCHANGED vars\n\\* END TRANSLATION'],
+    ]);
+    expect(await translateModule(text, 'Mail.tla', {})).toMatchObject({ was: 'unverified' });
+  },
+);

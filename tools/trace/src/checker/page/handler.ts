@@ -26,14 +26,9 @@ export async function pageCommand(args: readonly string[], { out }: PageOptions)
   const paths = expandFolders(args);
   const validated = await paxosContent(args, paths);
   const dependencies: string[] = [];
+  const cfg = paths.find((path) => path.endsWith('.cfg'));
   for (const file of validated === undefined ? withTraceSpecification(paths) : [])
-    if (file.endsWith('.tla'))
-      dependencies.push(
-        ...(await moduleFiles(
-          file,
-          paths.find((path) => path.endsWith('.cfg')),
-        )),
-      );
+    if (file.endsWith('.tla')) dependencies.push(...(await moduleFiles(file, cfg)));
   const text = pageText(validated ?? contentOf(args, dependencies));
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);

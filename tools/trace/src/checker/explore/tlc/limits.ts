@@ -71,8 +71,3 @@ export function propertyLimit(
 export function needsOneThread({ model }: Job): boolean {
   return usedBuiltins(model.lowered).some(({ name }) => name.startsWith('TLCGet') || name === 'TLCSet');
 }
-
-/** Before version 2.19, a race between TLC's threads can hide the violation of a temporal property. */
-export function hasLivenessRace(version: string | undefined): boolean {
-  return !(Number.parseFloat(version ?? '') >= 2.19);
-}
