@@ -99,11 +99,13 @@ describe('a name that two modules define', () => {
     ['LOCAL K == 3 Small == n < K', 'LOCAL K == 2 Small == n < K', 'Small', error],
     ['LOCAL K == 3 Small == n < K', 'LOCAL K == 3 Small == (n  < K)', 'Small', 'holds'],
     ['Small == n < 3 Inner == Small', 'Small == n < 2', 'Inner', 'holds'],
+    ['Small(k) == n < k', 'Small(k) == n > k', 'Applied', error],
     ['Small == n < 3', 'LOCAL Small == n < 2', 'Outer', 'holds'],
   ])('%s, and %s, for %s', async (a, b, invariant, expected) => {
     const Base = "EXTENDS Naturals VARIABLE n Init == n = 0 Next == n < 2 /\\ n' = n + 1";
     const bodies = { Base, A: `EXTENDS Base\n${a}`, B: `EXTENDS Base\n${b}`, Both: 'EXTENDS A, B' };
     const cfg = `INIT Init NEXT Next INVARIANT ${invariant}`;
-    expect(await check({ ...bodies, M: 'EXTENDS Both\nOuter == Small' }, cfg)).toContain(expected);
+    const M = `EXTENDS Both\n${invariant === 'Applied' ? 'Applied == Small(3)' : 'Outer == Small'}`;
+    expect(await check({ ...bodies, M }, cfg)).toContain(expected);
   });
 });

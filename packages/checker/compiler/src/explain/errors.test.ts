@@ -89,7 +89,7 @@ const rejected: readonly (readonly [string, string, string])[] = [
   ['D == 2 * -3', 'tla-precedence', ''],
   ['D == 1 + 2 % 3', 'tla-precedence', ''],
   ['D == 4 \\div 2 * 2', 'tla-precedence', ''],
-  ['D == DOMAIN <<1>> \\X {2}', 'tla-precedence', ''],
+  ['D == {1} \\cup {2} \\ {1}', 'tla-precedence', ''],
   ['D == nowhere', 'tla-unknown-name', '`nowhere` is not defined'],
   ['D == E!Op', 'tla-unknown-name', ''],
   ['D(a) == a\nE == D', 'tla-arity', '`D` expects 1 argument, got 0'],

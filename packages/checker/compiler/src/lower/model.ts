@@ -47,10 +47,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     // affect the search.
     if (config.alias !== undefined) definitionNamed(config.alias, scope, config, 'ALIAS');
     for (const name of config.postconditions ?? []) definitionNamed(name, scope, config, 'POSTCONDITION');
-    rejectClashes(scope, [
-      ...(config.postconditions ?? []),
-      ...config.substitutions.map(({ operator }) => operator),
-    ]);
+    rejectClashes(scope, config.postconditions ?? []);
     const properties = config.properties.map((name) =>
       markActions(splitProperty(lowerNamed(name, 'PROPERTY'), lowering)),
     );
@@ -105,7 +102,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
 function namedLowerer(scope: Scope, config: Config, lowering: Lowering) {
   return (name: string, keyword: string): Named => {
     const { span } = definitionNamed(name, scope, config, keyword);
-    rejectClashes(scope, [name]);
+    rejectClashes(scope, [name], keyword === 'INVARIANT' || keyword === 'PROPERTY');
     const call = callOf(name, [], { ...span, text: name });
     const named = { name, body: lowerExpression(call, moduleEnvironment(lowering, scope)), span };
     if (keyword === 'SPECIFICATION' || keyword === 'PROPERTY') checkKind(keyword, named, config, lowering);

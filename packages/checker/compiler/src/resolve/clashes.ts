@@ -1,19 +1,29 @@
 // TLC takes the first of two imported definitions of a name, and only warns, so it may check another formula than the user means.
 import { errorAt } from '../parse/errors.js';
 import { namesIn } from './lookup.js';
-import type { Entity, Scope } from './scope.js';
+import { arityOf, type Entity, type Scope } from './scope.js';
 
-/** @throws InputError `tla-duplicate` if one of the names, or one that they use, has two different definitions */
-export function rejectClashes(scope: Scope, names: Iterable<string>, seen: Set<Entity> = new Set()): void {
-  for (const name of scope.context.clashes.length === 0 ? [] : names) {
+/**
+ * @param isCheck false for the behaviour and its bounds, where two versions of a helper with parameters are common, and only a warning
+ * @throws InputError `tla-duplicate` if one of the names, or one that they use, has two different definitions
+ */
+export function rejectClashes(
+  scope: Scope,
+  names: Iterable<string>,
+  isCheck = true,
+  seen: Set<Entity> = new Set(),
+): void {
+  const clashes = scope.context.clashes.filter(({ used }) => isCheck || arityOf(used) === 0);
+  for (const name of clashes.length === 0 ? [] : names) {
     const entity = scope.names.get(name);
     if (entity === undefined || !('definition' in entity)) continue;
-    for (const { owner, used, ignored, span } of scope.context.clashes) {
+    for (const { owner, used, ignored, span } of clashes) {
       if (used !== entity || !imports(scope, owner) || isSame(used, ignored)) continue;
       const message = `${used.scope.module.name} and ${ignored.scope.module.name} define \`${name}\` differently, and the check depends on it: rename one, or make it LOCAL`;
       throw errorAt(span, message, 'tla-duplicate');
     }
-    if (!seen.has(entity)) rejectClashes(entity.scope, namesIn(entity.definition.body), seen.add(entity));
+    if (!seen.has(entity))
+      rejectClashes(entity.scope, namesIn(entity.definition.body), isCheck, seen.add(entity));
   }
 }
 
