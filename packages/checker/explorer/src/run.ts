@@ -129,7 +129,7 @@ async function conclude(
   const { assumptions = [], variables } = job.model.engine;
   const isStopped = results.outcome.type === 'cancelled' || results.outcome.type === 'memory';
   const checklist = listChecks(job, assumptions, isStopped);
-  listClaims(checklist, job);
+  listClaims(checklist, job, results);
   const { conclusion, result } = await toResult(checklist, job, results);
   const { generated, left, uncounted, externalEngine, usedLearnedDeltas } = results.search;
   return {

@@ -3,6 +3,7 @@ import type { Check, Checklist } from '@synod/checklist/internal';
 import { exploreEngine, type PathState } from '@synod/compiler/explore/internal';
 import { describeFormula, newEngine, obstacleTo } from '@synod/compiler/internal';
 import { claimKey, fileWriter, type Job, type Request } from './job.js';
+import type { PhaseResults } from './phases.js';
 
 /** A claim gets about a second for this many states. */
 const trialStates = 500;
@@ -49,11 +50,21 @@ export function withoutUnevaluable(
     : { ...request, obstacles: new Map([...(request.obstacles ?? []), ...found]) };
 }
 
-export function listClaims(checklist: Checklist, { claims, violated = [] }: Job): void {
+export function listClaims(
+  checklist: Checklist,
+  { claims, violated = [] }: Job,
+  { doubts = [] }: PhaseResults,
+): void {
+  const isPartial = doubts.some(({ waiver }) => waiver === 'beyond-cross-check');
   for (const { kind, name } of violated) if (kind === 'invariant') checklist.add({ kind, name });
   for (const { name, theorem, obstacle } of claims) {
     const check: Check = { kind: 'theorem', name: `the theorem on line ${theorem.line} of ${theorem.file}` };
-    if (obstacle === undefined) checklist.add({ kind: 'invariant', name });
-    else checklist.remark(check, 'unevaluated-assumption', obstacle);
+    if (obstacle === undefined && !isPartial) checklist.add({ kind: 'invariant', name });
+    else
+      checklist.remark(
+        check,
+        'unevaluated-assumption',
+        obstacle ?? `TLC did not check ${name}; list it under INVARIANT`,
+      );
   }
 }

@@ -24,6 +24,8 @@ ${theorems}
 ====`;
   const M = raw`---- MODULE M ----
 EXTENDS Grid
+G == INSTANCE Grid
+Instance == G!Spec
 Two == 2
 Small == 0..3
 Elsewhere == x = 1 /\ y = 0
@@ -65,6 +67,13 @@ it('continues with the next claim', async () => {
     continueAfterViolation: true,
   });
   expect(violations?.map(({ violation }) => violation.name)).toEqual(['y < 9', 'Rare']);
+});
+
+it.each([
+  [raw`THEOREM \A i \in 38..39 : Spec => [](x # i)`, undefined, '(x # i)'],
+  ['THEOREM Spec => []Rare', 'SPECIFICATION Instance', 'G!Rare'],
+])('finds the violation of %s with %s', async (theorem, cfg, name) => {
+  expect((await check(theorem, cfg)).violation).toEqual({ kind: 'invariant', name });
 });
 
 it('checks a claim on random walks', async () => {

@@ -78,7 +78,13 @@ describe.each(models)('%s', (doubt, definitions, cfg) => {
 });
 
 it('covers the doubts that need no log, translator or large model', () => {
-  const others = ['unmatched-records', 'no-translator', 'asymmetric-constant', 'hidden-variable'];
+  const others = [
+    'unmatched-records',
+    'no-translator',
+    'tlc-defect',
+    'asymmetric-constant',
+    'hidden-variable',
+  ];
   expect([...new Set(models.map(([doubt]) => doubt)), ...others].toSorted()).toEqual(
     raisedBy.model.toSorted(),
   );

@@ -23,14 +23,19 @@ export interface Claim extends Named {
 /** The claims that no invariant of the cfg file has as a conjunct. */
 export function claimedInvariants(lowered: Lowered, modules: Modules, config: Config): readonly Claim[] {
   const { name: root, lowering, invariants, properties, nextAction } = lowered;
-  const own = [...lowering.names.keys()].flatMap((entity) =>
-    entity.type === 'definition' && entity.scope.context.path === '' ? entity.scope : [],
+  const owners = [...lowering.names.keys()].flatMap((entity) =>
+    entity.type === 'definition' ? entity.scope : [],
   );
-  const scopes = [...new Set(own)].filter(({ module }) => module.isBuiltIn !== true);
+  const scopes = [...new Set(owners)].filter(
+    ({ module, context }) => module.isBuiltIn !== true && context.formals.length === 0,
+  );
   const theorems = scopes.flatMap((scope) =>
     scope.statements.filter(({ type }) => type === 'theorem').map((theorem) => ({ scope, theorem })),
   );
-  const start = own.map(({ names }) => names.get(config.specification ?? config.init ?? '')).find(Boolean);
+  const start = scopes
+    .filter(({ context }) => context.path === '')
+    .map(({ names }) => names.get(config.specification ?? config.init ?? ''))
+    .find(Boolean);
   if (nextAction === undefined || start?.type !== 'definition' || theorems.length === 0) return [];
   const conjuncts = (formula: Formula): readonly Formula[] => conjunctsOf(formula, lowering);
   const given = new Set([lowerDefinition(start, lowering).body, nextAction].flatMap(conjuncts));
@@ -104,6 +109,8 @@ function claimsOf(
       const [left, right] = goal.arguments as [Formula, Formula];
       return conjuncts(right).flatMap((part) => visit(part, [...assumed, ...conjuncts(left)]));
     }
+    if (goal.op === 'forall' && goal.bounds.every(({ set }) => facts.isConstant(set)) && assumed.length === 0)
+      return visit(goal.body, []).map((claim) => ({ ...claim, body: { ...goal, body: claim.body } }));
     const others = assumed.filter((part) => !isStep(part) && !isFairness(part));
     const premises = others.filter((part) => !given.has(part));
     if (!assumed.some(isStep) || !premises.every((part) => facts.isConstant(part))) return [];
