@@ -62,7 +62,7 @@ export async function proveModule(
     ...limits,
   });
   const source = { modules, root, theory: lowerTheory(modules, root) };
-  const tasks = await selectTasks(source, options);
+  const tasks = (await selectTasks(source, options)).filter(({ extended }) => isAlone || !extended);
   const model = await findConfig(cfgFile, source, options);
   const config = model instanceof InputError ? undefined : model;
   // The ASSUMEs are premises of every theorem, so they are not checks.
@@ -71,9 +71,7 @@ export async function proveModule(
   const isWhole = (options.theorems ?? options.invariants) === undefined;
   if (isAlone && isWhole) listImportedTheorems(checklist, source, tasks);
   const crossCheck = model && (await createCrossCheck(source, model, options));
-  const hintFiles = [...new Set(tasks.map(({ span }) => span.file).toReversed()).add(file)];
-  const hints: Hints = new Map((await Promise.all(hintFiles.map(loadHints))).flatMap((some) => [...some]));
-  const recorded: Hints = new Map();
+  const [hints, recorded]: [Hints, Hints] = [await loadAllHints(file, tasks), new Map()];
   const solver = createSolver(deadline);
   let theorem = '';
   const onProgress = (done: number, total: number): void => options.onProgress?.({ theorem, done, total });
@@ -116,6 +114,12 @@ export async function proveModule(
     ...(isWhole ? allowancesOf('proof', checklist.allowed) : []),
   ];
   return conclude(checklist, { module: root, theorems, warnings }, options, judged);
+}
+
+/** An extended module has its own strategies, and those of the root module replace them. */
+async function loadAllHints(file: string, tasks: readonly Task[]): Promise<Hints> {
+  const files = new Set([file, ...tasks.map(({ span }) => span.file)]);
+  return new Map((await Promise.all([...files].toReversed().map(loadHints))).flatMap((hints) => [...hints]));
 }
 
 /** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */

@@ -4,7 +4,6 @@ import { defineExpression } from '@synod/compiler/internal';
 import { type Config, modelValue, SynodError } from '@synod/tla';
 import { budgetMs, mayWriteFiles } from './cross-check.js';
 import { type Diagnosis, placeOf, type Source } from './diagnose.js';
-import type { Claim } from './proof/claim.js';
 import { oneLine } from './select.js';
 
 const maxStates = 100_000;
@@ -12,57 +11,64 @@ const maxStates = 100_000;
 /** The text of a formula, with its bullets in their columns. */
 const textOf = ({ span }: Formula): string => `(\n${' '.repeat(span.column - 1)}${span.text}\n)`;
 
-/** Model-checks the implication that a liveness claim is part of. Undefined if that finds no counterexample. */
+/**
+ * Model-checks a theorem. Undefined if that finds no infinite counterexample.
+ *
+ * @param premises select the behaviours to search, if they are valid in the root module. Any behaviour can refute a theorem.
+ */
 export async function refuteLiveness(
-  { modules, root, theory }: Source,
+  source: Source,
   cfg: Config,
-  { premises, conclusion }: Extract<Claim, { kind: 'liveness' }>,
+  theorem: Formula,
+  premises: readonly Formula[],
   signal: AbortSignal,
 ): Promise<Diagnosis | undefined> {
+  const { modules, root, theory } = source;
   // With a replaced definition, the model's behaviours need not be those of the theorem.
   const isReplaced = (name: string): boolean =>
     cfg.constants[name] !== modelValue(name) && !theory.constants.some((constant) => constant.name === name);
   const assigned = [...Object.keys(cfg.constants), ...cfg.substitutions.map(({ constant }) => constant)];
-  if (premises.length === 0 || assigned.some(isReplaced) || modules.values().some(mayWriteFiles))
-    return undefined;
-  const [specification, property] = [premises.map(textOf).join(' /\\ '), textOf(conclusion)];
-  const behaviour = { specification, init: undefined, next: undefined, view: undefined, symmetry: undefined };
-  const checks = {
-    properties: [property],
-    invariants: [],
-    postconditions: [],
-    possible: [],
+  if (assigned.some(isReplaced) || modules.values().some(mayWriteFiles)) return undefined;
+  const [specification, property] = [premises.map(textOf).join(' /\\ '), textOf(theorem)];
+  const behaviour = specification === '' ? {} : { specification, init: undefined, next: undefined };
+  const checks = { properties: [property], invariants: [], postconditions: [], possible: [] };
+  const config = {
+    ...cfg,
+    ...behaviour,
+    ...checks,
     checkDeadlock: false,
+    view: undefined,
+    symmetry: undefined,
   };
-  const config = { ...cfg, ...behaviour, ...checks };
   const { checkLoadedModel } = await import('@synod/explorer/internal');
   try {
-    const source = { modules, root, config };
-    for (const text of [specification, property])
-      source.modules = defineExpression(source, { text, label: 'the theorem', maxLevel: 3 }).modules;
+    const model = { modules, root, config };
+    for (const text of [specification, property].filter(Boolean))
+      model.modules = defineExpression(model, { text, label: 'the theorem', maxLevel: 3 }).modules;
     const { result } = await checkLoadedModel({
-      source,
+      source: model,
       options: { maxStates, signal, onPrint: () => {} },
       host: { optionName: (option) => option, aroundSearch: (search) => search() },
       processors: 1,
       startTime: performance.now(),
       deadline: performance.now() + budgetMs,
     });
-    if (result.verdict !== 'violated' || result.violation.kind !== 'liveness') return undefined;
+    if (result.verdict !== 'violated' || result.violation.name !== property) return undefined;
     const { steps, loop } = result.counterexample;
-    const violated = oneLine(conclusion.span.text);
+    if (loop === undefined) return undefined;
+    const violated = oneLine(theorem.span.text);
     const states = steps.map(({ state, action }) => ({
       values: state,
       ...(action !== undefined && { action }),
     }));
     return {
       outcome: 'failed',
-      reason: `Reachable violation: ${violated} is violated in the model of the cfg file, by a behaviour that repeats forever from state ${(loop?.start ?? 0) + 1}.`,
-      at: placeOf(conclusion.span),
+      reason: `Reachable violation: the theorem is violated in the model of the cfg file, by a behaviour that repeats forever from state ${loop.start + 1}.`,
+      at: placeOf(theorem.span),
       counterexample: { kind: 'reachable', violated, constants: cfg.constants, states },
     };
   } catch (error) {
-    if (error instanceof SynodError) return undefined;
-    throw error;
+    if (!(error instanceof SynodError)) throw error;
+    return premises.length === 0 ? undefined : refuteLiveness(source, cfg, theorem, [], signal);
   }
 }

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Check, Checklist } from '@synod/checklist/internal';
-import type { Formula, Span } from '@synod/compiler';
-import { contains, type Theory } from '@synod/compiler/internal';
+import type { Span } from '@synod/compiler';
+import type { Theory } from '@synod/compiler/internal';
 import type { Config } from '@synod/tla';
 import { recordOutcome, theoremCheck } from './checklist.js';
 import type { CrossCheckResult, ProvableClaim } from './cross-check.js';
@@ -50,7 +50,7 @@ export async function proveTheorem(
   task: Task,
   split: readonly Claim[] | Diagnosis,
 ): Promise<TheoremResult> {
-  const { session, checklist } = context;
+  const { session, checklist, config } = context;
   const start = performance.now();
   const whole = theoremCheck(session.source.root, task.name);
   const [claims, results]: [readonly Claim[], ClaimResult[]] =
@@ -69,10 +69,10 @@ export async function proveTheorem(
     if (claim.kind === 'safety' && result.outcome === 'proved') session.provedClaims.push(claim);
   }
   const skipped = claims.filter((claim) => claim.kind === 'liveness');
-  for (const claim of new Map(skipped.map((part) => [part.conclusion, part])).values()) {
-    if (context.config === undefined || task.isSequent || isInInstance(claim.conclusion, task)) break;
+  for (const premises of new Set(skipped.map((claim) => claim.premises))) {
     const { signal } = session.options.solver.deadline;
-    const refutation = await refuteLiveness(session.source, context.config, claim, signal);
+    const refutation =
+      config && (await refuteLiveness(session.source, config, task.lower(), premises, signal));
     if (refutation !== undefined) results.push(refutation);
   }
   const [worst = { outcome: 'unknown', reason: 'The theorem states nothing.' }] = (
@@ -97,16 +97,6 @@ export async function proveTheorem(
     seconds: Math.round(performance.now() - start) / 1000,
   };
 }
-
-/** The text of such a formula means something else in the root module. */
-const isInInstance = ({ span }: Formula, task: Task): boolean =>
-  contains(
-    task.lower(),
-    (part) =>
-      part.op === 'call' &&
-      part.enters !== undefined &&
-      contains(part.definition.body, (inner) => inner.span === span),
-  );
 
 /** Whether a claim has the form `Spec => P`, which is usually a mistake for `Spec => []P`, unless P is an abstract Init. */
 function isStatePredicate(theory: Theory, claim: Claim): boolean {

@@ -21,9 +21,9 @@ test('proves the theorems of an extended module, with the lemmas of the root', a
 });
 
 test.each([
-  ['', ['failed', 'not attempted', 'failed', 'failed', 'not attempted']],
+  ['', ['failed', 'not attempted', 'failed', 'failed', 'failed', 'not attempted']],
   // With another Top, these are not the module's theorems.
-  ['CONSTANT Top = 4', Array.from({ length: 5 }, () => 'not attempted')],
+  ['CONSTANT Top = 4', Array.from({ length: 6 }, () => 'not attempted')],
 ])('the model of the cfg file refutes liveness, with "%s"', async (constants, expected) => {
   const body = String.raw`${dial}
 Unfair == n = 0 /\ [][Next]_n
@@ -33,6 +33,8 @@ THEOREM Spec => <>(n = 4)
 THEOREM Spec => []<>(n = Top)
 THEOREM Unfair => <>(n = 1)
 THEOREM Named
+Reaches(S, k) == S => <>(n = k)
+THEOREM Reaches(Spec, 4)
 THEOREM Unfair => (WF_n(Next) => <>(n = 1))`;
   const { theorems } = await proveFiles({
     ...moduleFile('M', body),

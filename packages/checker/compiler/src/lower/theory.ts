@@ -169,18 +169,14 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     constants: table.constants,
     assumptions: table.assumptions,
     theorems: [...new Set([scope, ...scope.context.scopes.values()])].flatMap((owner) =>
-      owner.statements
-        .filter((statement) => !isAssumption(statement))
-        .map(({ name, span, body, sequent }) => ({
-          name,
-          span,
-          extended: owner === scope ? undefined : owner.module.name,
-          isSequent: sequent !== undefined,
-          lower: () =>
-            sequent
-              ? lowerSequent(sequent, body.span, moduleEnvironment(lowering, owner))
-              : lower(body, owner),
-        })),
+      owner.statements.filter(isTheorem).map(({ name, span, body, sequent }) => ({
+        name,
+        span,
+        extended: owner === scope ? undefined : owner.module.name,
+        isSequent: sequent !== undefined,
+        lower: () =>
+          sequent ? lowerSequent(sequent, body.span, moduleEnvironment(lowering, owner)) : lower(body, owner),
+      })),
     ),
     importedTheorems: importedTheorems(scope),
     definitions: [...scope.names].flatMap(([name, entity]) => {
@@ -214,9 +210,11 @@ export function lowerTheory(modules: Modules, root: string): Theory {
 const isAssumption = ({ type, span }: Statement): boolean =>
   type === 'assume' || span.text.startsWith('AXIOM');
 
+const isTheorem = (statement: Statement): boolean => !isAssumption(statement);
+
 function importedTheorems(root: Scope): Theory['importedTheorems'] {
   const entries = root.context.all.flatMap(({ module, statements }) => {
-    const theorems = statements.filter((statement) => !isAssumption(statement));
+    const theorems = statements.filter(isTheorem);
     if (module === root.module || module.isBuiltIn === true || theorems.length === 0) return [];
     return [[module.name, theorems.map(({ name, span }) => name ?? `on line ${span.line}`)] as const];
   });

@@ -38,8 +38,8 @@ export type Claim = { readonly span: Formula['span'] } & (
       /** For `[](P => []Q)`: action properties of which one must be proved in addition to `safety`. */
       readonly sufficientSteps?: readonly Formula[];
     }
-  /** A known pure liveness form, which the prover skips, and the implication that it is part of. */
-  | { readonly kind: 'liveness'; readonly premises: readonly Formula[]; readonly conclusion: Formula }
+  /** A known pure liveness form, which the prover skips. */
+  | { readonly kind: 'liveness'; readonly premises: readonly Formula[] }
   | { readonly kind: 'unsupported'; readonly error: UnsupportedError }
 );
 
@@ -58,8 +58,7 @@ export function splitTheorem(theory: Theory, theorem: Formula): readonly Claim[]
     const others = temporal.flatMap((part): readonly Claim[] => {
       const sides = splitImplication(part);
       if (sides !== undefined) return visit([...premises, sides[0]], sides[1]);
-      if (theory.isPureLiveness(part))
-        return [{ kind: 'liveness', premises, conclusion, span: bodyOf(part).span }];
+      if (theory.isPureLiveness(part)) return [{ kind: 'liveness', premises, span: bodyOf(part).span }];
       const stability = stabilityOf(theory, part);
       if (stability !== undefined)
         return safetyClaims(theory, premises, part, stability.safety).map((claim) =>

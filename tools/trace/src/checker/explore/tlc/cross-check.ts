@@ -16,6 +16,12 @@ const maxDurationMs = 60_000;
 /** The time that it gets even if `--timeout` has nearly passed. */
 const minDurationMs = 10_000;
 
+const doubt = (check: Check, defect: string): Doubt => ({
+  ...check,
+  waiver: 'tlc-defect',
+  reason: `${defect}, and Synod's own search did not confirm the pass. Run without --engine tlc`,
+});
+
 /**
  * @param passed the results of a run in which TLC found that every check holds
  * @param version that of TLC
@@ -25,11 +31,6 @@ export async function crossCheck(job: Job, passed: PhaseResults, version = ''): 
   const results = await compare(job, passed);
   const [gap] = results.doubts?.filter(({ waiver }) => waiver === 'beyond-cross-check') ?? [];
   if (gap === undefined) return results;
-  const doubt = (check: Check, defect: string): Doubt => ({
-    ...check,
-    waiver: 'tlc-defect',
-    reason: `${defect}, and Synod's own search did not confirm the pass. Run without --engine tlc`,
-  });
   const defect = findTlcDefect(job.model.lowered, version);
   const missed = `TLC ${version} can miss a violation of liveness, unlike builds of 1.8.0 since December 2026`;
   const temporal = version < '2026.11.28' ? job.model.unchecked : [];
