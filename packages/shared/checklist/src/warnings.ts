@@ -21,13 +21,8 @@ export const warnings = {
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
   /** Files that hold different processes and overlap in time were checked as separate runs. If they are one run, pass `--together`. */
   'separate-files': 'they overlap in time, but were checked as separate runs',
-  /** The vector clocks never order the events of two different processes, or files that may be one run were checked apart. */
+  /** The vector clocks never order the events of two different processes. */
   'unordered-processes': 'the clocks do not order the events of different processes',
-  /**
-   * A Paxos group starts at a slot that another has reached, as after a stop sign. Set the constant `OneLog` to `true` to
-   * compare their decisions, or to `false` if they are independent.
-   */
-  'separate-groups': 'the groups may continue one log, but their decisions were not compared',
   /** The [range of a parameter](events-and-values.md#what-is-listed) may be a guard or a bound of the model, and only its own values are sent. */
   'outside-range': 'no event has them. To test them, widen the range and add a guard to the action',
   /** `drive`, `assertEquivalent`: no state enables the action, or it changes nothing that is compared. */

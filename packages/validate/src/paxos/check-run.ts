@@ -16,6 +16,7 @@ import {
 } from '@synod/trace-validation/internal';
 import { stepBelowVote } from './below-vote.js';
 import { explain } from './explain.js';
+import { handoverConflict } from './handover.js';
 import { History } from './history.js';
 import type { Line } from './lines.js';
 import { LineMatcher, type MatcherSettings, type Violation } from './matcher.js';
@@ -118,7 +119,11 @@ function checkLines(
   if (report.verdict === 'conforms') {
     const history = new History(lines, merged);
     const unchecked = [...(report.unchecked ?? []), ...uncheckedProperties(merged, history, unreported)];
-    report = { ...report, unchecked, situations: countSituations(history) };
+    const reason = handoverConflict(history);
+    report =
+      reason === undefined
+        ? { ...report, unchecked, situations: countSituations(history) }
+        : concludeTrace({ ...found, verdict: 'could not tell', reason });
   }
   options.onChecked?.(report, {
     lines,

@@ -1,7 +1,7 @@
 import { Checklist, type Remark, type Unchecked } from '@synod/checklist/internal';
 import type { History } from './history.js';
 import { placeText, sentence } from './line-text.js';
-import { type Action, isSlotLine, type Line } from './lines.js';
+import { type Action, type Line } from './lines.js';
 import type { Merge } from './merge.js';
 
 /**
@@ -47,32 +47,7 @@ export function uncheckedProperties(
   }
   const late = lateStart(history);
   if (late !== undefined) list('the first slot of a configuration', 'not-recorded', late);
-  const handover = constants.isOneLog === undefined ? likelyHandover(history) : undefined;
-  if (handover !== undefined) list('the agreement between the groups', 'separate-groups', handover);
   return checklist.conclude().unchecked;
-}
-
-/** A successor starts with a Configure at a slot that another group has reached. A shard has its own earlier slots. */
-function likelyHandover({ run, configurations }: History): string | undefined {
-  if (configurations.groups.size === 0) return undefined;
-  const ranges = new Map<number, { readonly first: number; readonly last: number }>();
-  for (const line of run.firstLines()) {
-    if (!isSlotLine(line)) continue;
-    const slot = Number(line.slot);
-    const { first = slot, last = slot } = ranges.get(line.groupId) ?? {};
-    ranges.set(line.groupId, { first: Math.min(first, slot), last: Math.max(last, slot) });
-  }
-  const byStart = [...ranges].toSorted(([, a], [, b]) => a.first - b.first);
-  for (const [groupId, own] of byStart) {
-    const [change] = configurations.of({ groupId }).changes;
-    if (change === undefined || own.first < change.start) continue;
-    for (const [otherId, { first, last }] of byStart) {
-      if (first >= change.start) break;
-      if (last + 1 >= change.start)
-        return `group ${change.line.group} starts at slot ${change.start} (${placeText(change.line)}), as if it continued group ${run.texts.textOf(otherId)}. If it does, add "OneLog": true to the constants, and otherwise "OneLog": false`;
-    }
-  }
-  return undefined;
 }
 
 /** A node that catches up from a snapshot logs the same as one that is wrong about where a configuration starts. */

@@ -54,18 +54,26 @@ it.each([{ OneLog: 'true' }, { ...oneLog, Waived: ['GroupsAgree'] }])('refuses %
   expect((await check(trace(faulty, constants))).verdict).toBe('could not tell');
 });
 
+const rival = `${decides('g', 'ab', 2, 'x')}; ${successor}`;
+
 it.each([
-  ['a handover', true, successor, {}],
-  ['a declared handover', false, successor, oneLog],
-  ['declared shards', false, successor, { OneLog: false }],
-  ['shards', false, decides('h', 'ab', 2, 'y'), {}],
+  ['a handover', false, successor, {}],
+  ['a handover with equal decisions', false, `${decides('g', 'ab', 2, 'y')}; ${successor}`, {}],
+  ['a handover with a discarded value', false, `${chooses('g', 'ab', 2, 'x')}; ${successor}`, {}],
+  ['a decision after the handover', true, rival, {}],
+  ['two successors', true, `${successor}; Configure f 2 f,i,j k; ${decides('k', 'fi', 2, 'z')}`, {}],
+  ['declared shards', false, rival, { OneLog: false }],
+  ['shards', false, decides('h', 'ab', 1, 'y'), {}],
+  ['shards beside a handover', false, `${decides('k', 'ab', 1, 'z')}; ${successor}`, {}],
   ['shards with their own members', false, `Configure c 1 c,d,e h; ${decides('h', 'cd', 1, 'y')}`, {}],
   ['shards with their own slots', false, `Configure c 100 c,d,e h; ${decides('h', 'cd', 100, 'y')}`, {}],
-  ['a shard that changes members', false, `${decides('h', 'ab', 1, 'z')}; ${successor}`, {}],
-])('lists %s: %s', async (_, isListed, rest, constants) => {
-  const { verdict, unchecked = [] } = await check(trace(parse(`${stopped}; ${rest}`), constants));
-  expect(verdict).toBe('conforms');
-  expect(unchecked.some(({ waiver }) => waiver === 'separate-groups')).toBe(isListed);
+  ['a shard that changes members', false, `${decides('h', 'ab', 1, 'z')}; ${rival}`, {}],
+])('asks for OneLog after %s: %s', async (_, isConflict, rest, constants) => {
+  const { verdict, reason = '' } = await check(trace(parse(`${stopped}; ${rest}`), constants));
+  expect([verdict, reason.includes('"OneLog": true')]).toEqual([
+    isConflict ? 'could not tell' : 'conforms',
+    isConflict,
+  ]);
 });
 
 it.each([
