@@ -22,6 +22,7 @@ export const scopes = {
   'after-prefix': 'these events follow the longest consistent prefix of the traces',
   'ambiguous-restart': 'the trace does not tell which queued writes survived',
   'unordered-nodes': 'without clocks, a step that comes too early is found only if its quorum never follows',
+  'some-overlaps': 'the clocks allow too many orders to try every overlap of two processes',
   'waived-rule': 'the trace waives it',
   'other-shards': 'left to the other shards',
 

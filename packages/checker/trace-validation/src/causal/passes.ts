@@ -10,6 +10,24 @@ export type Logs = ReadonlyMap<string, EventList>;
 /** A process, or null for the pass that interleaves them all, in which critical sections can overlap. */
 export type Observer = string | null;
 
+/** An order in legs: each follows the pass of a process up to one of its events. The last one goes to the end. */
+export type Detour = readonly { readonly process: string; readonly seq: number }[];
+
+export type Route = Observer | Detour;
+
+export const observerOf = (route: Route): Observer => (typeof route === 'string' ? route : null);
+
+export function* eventsOf(logs: Logs, route: Route): Generator<TraceEvent, undefined> {
+  if (route === null || typeof route === 'string') return yield* passOf(logs, route);
+  const cut = new Map(Array.from(logs.keys(), (process) => [process, 0]));
+  for (const { process, seq } of route)
+    for (const event of passOf(logs, process, [...cut.values()])) {
+      yield event;
+      cut.set(event.process ?? '', (event.seq ?? 0) + 1);
+      if (event.process === process && event.seq === seq) break;
+    }
+}
+
 interface Cursor {
   readonly process: string;
   readonly log: EventList;

@@ -15,7 +15,7 @@ import { blockEvents } from '../stream/sizes.js';
 import type { StreamedRun } from '../stream/window-report.js';
 import { orderText } from '../text/causal.js';
 import type { TraceEvent } from '../trace.js';
-import { type Logs, type Observer, passHeader, passOf, take } from './passes.js';
+import { eventsOf, type Logs, observerOf, passHeader, type Route, take } from './passes.js';
 import type { ProcessLogs } from './process-logs.js';
 import { findUnheard } from './unheard.js';
 
@@ -26,19 +26,19 @@ export interface PassRequest extends RunRequest, Pick<ReportNeeds, 'needsGraph'>
   readonly length?: number | undefined;
 }
 
-export function reportPass(request: PassRequest, logs: ProcessLogs, observer: Observer): StreamedRun {
-  const run = validatePass(request, logs, observer);
+export function reportPass(request: PassRequest, logs: ProcessLogs, route: Route): StreamedRun {
+  const run = validatePass(request, logs, route);
   const { divergence, invariants } = run.report;
   const result = run.result ?? run.windowResult;
   if (result?.code === 'beyond-model' || result?.code === 'evaluation') {
-    const reason = `${run.report.reason} (checked in ${orderText({ observer })})`;
+    const reason = `${run.report.reason} (checked in ${orderText({ observer: observerOf(route) })})`;
     return { ...run, report: { ...run.report, reason } };
   }
   if (result === undefined || result instanceof InputError || (divergence ?? invariants) === undefined)
     return run;
   const indexOf = logs.lineOrder();
   const place = (event: EventReport): EventReport => ({ ...event, index: indexOf(event) });
-  const pass = { logs: logs.open(), observer, place };
+  const pass = { logs: logs.open(), route, place };
   const placed = invariants?.map((problem) => {
     const { explanation } = problem;
     if (explanation?.event === undefined) return problem;
@@ -52,11 +52,14 @@ export function reportPass(request: PassRequest, logs: ProcessLogs, observer: Ob
   };
 }
 
-function validatePass(request: PassRequest, logs: ProcessLogs, observer: Observer): StreamedRun {
+function validatePass(request: PassRequest, logs: ProcessLogs, route: Route): StreamedRun {
   const { model, files, needsStates, needsGraph, length = logs.length } = request;
   const options = { ...request.options, onJudged: undefined };
-  const log = { ...traceOf(request.log, []), header: passHeader(request.log.header, observer, logs.gap) };
-  const events = passOf(logs.open(), observer);
+  const log = {
+    ...traceOf(request.log, []),
+    header: passHeader(request.log.header, observerOf(route), logs.gap),
+  };
+  const events = eventsOf(logs.open(), route);
   if (planRun(log.header, model, { events: length, needsStates }).mode === 'whole')
     return reportRun({ ...log, events: take(events, length) }, model, files, options, { needsGraph });
   const validator = new RunValidator({ ...request, log, options, isFollowed: false });
@@ -66,14 +69,14 @@ function validatePass(request: PassRequest, logs: ProcessLogs, observer: Observe
 
 interface Pass {
   readonly logs: Logs;
-  readonly observer: Observer;
+  readonly route: Route;
   /** Replaces an event's position in the pass by its index in line order. */
   readonly place: (event: EventReport) => EventReport;
 }
 
-function cutAt({ logs, observer }: Pass, position: number): Cut {
+function cutAt({ logs, route }: Pass, position: number): Cut {
   const counts = new Map(Array.from(logs.keys(), (process) => [process, 0]));
-  const events = passOf(logs, observer);
+  const events = eventsOf(logs, route);
   for (let taken = 0; taken < position; taken++) {
     const { process = '', seq = 0 } = events.next().value as TraceEvent;
     counts.set(process, seq + 1);
@@ -81,11 +84,8 @@ function cutAt({ logs, observer }: Pass, position: number): Cut {
   return [...counts.values()];
 }
 
-function causalReport(
-  { logs, observer }: Pass,
-  { process = '', seq = 0 }: EventReport,
-  cut: Cut,
-): CausalReport {
+function causalReport({ logs, route }: Pass, { process = '', seq = 0 }: EventReport, cut: Cut): CausalReport {
+  const observer = observerOf(route);
   const event = logs.get(process)?.at(seq) as TraceEvent;
   const past = Array.from(logs, ([name, log], lane) => {
     let count = cut[lane] as number;

@@ -77,7 +77,7 @@ export function* findFailingPasses(
   yield* distinctOutcomes([...passes]);
 }
 
-function advance(
+export function advance(
   pass: Pass,
   block: readonly TraceEvent[],
   matcher: BlockMatcher,

@@ -1,3 +1,4 @@
+import { remarkOn } from '@synod/checklist/internal';
 import { interruptible, limitError, onDemandOf } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceOf } from '../events.js';
@@ -13,6 +14,7 @@ import type { StreamValidator } from '../stream/run-validator.js';
 import { maxExplainedEvents, maxKeptEvents } from '../stream/sizes.js';
 import { reportError, reportWindow, type StreamedRun } from '../stream/window-report.js';
 import type { TraceEvent } from '../trace.js';
+import { findOverlap } from './overlaps.js';
 import { ProcessLogs } from './process-logs.js';
 import { type PassRequest, reportPass } from './report-pass.js';
 import { findFailingPasses, type PassEnd } from './screen.js';
@@ -20,7 +22,7 @@ import { findFailingPasses, type PassEnd } from './screen.js';
 /** Each pass has a cursor in the log of each process. */
 const maxProcesses = 1000;
 
-/** Validates a run whose clocks cover all communication. It conforms if the pass of every process does. */
+/** Validates a run whose clocks cover all communication. It conforms if every order that is tried does. */
 export class CausalValidator implements StreamValidator {
   events = 0;
   // Nothing is matched while the run is read.
@@ -92,13 +94,29 @@ export class CausalValidator implements StreamValidator {
         const hasFailed = end.status === 'failed' && run.report.verdict === 'diverges';
         if (hasFailed || isErrorOfEveryPass(run)) break;
       }
-      return worst as StreamedRun;
+      return this.#withOverlaps(worst as StreamedRun, matcher);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       if (worst?.report.verdict === 'diverges') return worst;
       const run = reportError(this.#request, this.events, error);
       return withWarnings(run, matcher?.slowFormula(0, error.code === 'limit') ?? []);
     }
+  }
+
+  #withOverlaps(run: StreamedRun, opened: BlockMatcher | undefined): StreamedRun {
+    const { log, options } = this.#request;
+    const { report, result } = run;
+    if (report.verdict !== 'conforms' || result instanceof InputError || this.#logs.processes.length < 2)
+      return run;
+    // A model that cannot stream has the space in which a pass was validated. The report confirms what is found there.
+    const space = result?.validation.space;
+    const matcher = opened ?? (space && new BlockMatcher({ ...log.header, order: 'total' }, space, options));
+    const found = matcher !== undefined && findOverlap(this.#logs, matcher, options);
+    if (found === true) return run;
+    const overlap = found === false ? run : reportPass(this.#request, this.#logs, found);
+    if (overlap.report.verdict !== 'conforms') return overlap;
+    const limit = remarkOn({ kind: 'comparison', name: 'the order of concurrent events' }, 'some-overlaps');
+    return { ...run, report: { ...report, unchecked: [...(report.unchecked ?? []), limit] } };
   }
 
   #openMatcher(): BlockMatcher | undefined {

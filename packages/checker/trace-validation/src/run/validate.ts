@@ -121,7 +121,13 @@ function validatePasses(run: Run, options: SearchOptions): RunValidation {
     for (const warning of pass.warnings) warnings.add(warning);
     if (pass.outcome.matched < (failed?.outcome.matched ?? logs.length)) failed = pass;
   }
-  return failed ?? { ...validateRun({ ...run, trace: asClockRun(trace) }, options), warnings: [...warnings] };
+  return (
+    failed ?? {
+      ...validateRun({ ...run, trace: asClockRun(trace) }, options),
+      trace,
+      warnings: [...warnings],
+    }
+  );
 }
 
 export function asClockRun(trace: Trace): Trace {

@@ -139,9 +139,10 @@ async function reportJob(
   const { trace } = execution;
   const { checks } = context;
   const options = reportOptions(context.options, context.search);
+  const explain = async (): Promise<TraceReport> =>
+    reportInMemory(trace, { model: target ?? (await checks.compiled()), files: execution.files, options });
   if (trace.header.order === 'causal' && outcomes.some(({ conforms }) => !conforms)) {
-    const model = target ?? (await checks.compiled());
-    const explained = reportInMemory(trace, { model, files: execution.files, options });
+    const explained = await explain();
     assertSameRejection(explained, traces, outcomes);
     const { ballots: _, ...rest } = explained;
     return { ...rest, against: reportFields(job).against, engine: 'tlc' };
@@ -165,7 +166,11 @@ async function reportJob(
     const found = { ...reportFields(job), matched: outcome.matched, warnings, ...match };
     passes.push({ report: concludeTrace(found, evidence, options) });
   }
-  return passes.reduce((a, b) => combinePasses(a, b)).report;
+  const { report } = passes.reduce((a, b) => combinePasses(a, b));
+  if (trace.header.order !== 'causal' || report.verdict !== 'conforms') return report;
+  // TLC has seen only the passes. A built-in engine searches for sections that overlap.
+  const searched = await explain();
+  return searched.verdict === 'conforms' ? report : searched;
 }
 
 async function matchOutcome(

@@ -1,0 +1,120 @@
+// With "order": "causal", a run fails if its clocks let too many processes be in a critical section at once.
+import { describe, expect, it } from 'vitest';
+import { type RoomOptions, validateRoom } from './room.js';
+
+interface Event {
+  readonly process: string;
+  readonly seq: number;
+  readonly clock: Readonly<Record<string, number>>;
+  readonly action: string;
+  readonly params: readonly string[];
+}
+
+const roomFor = (guard: string) => String.raw`---- MODULE Room ----
+EXTENDS Integers, FiniteSets
+VARIABLES inside, ticks
+Init == inside = {} /\ ticks = 0
+Tick(p) == ticks' = ticks + 1 /\ UNCHANGED inside
+Enter(p) == ${guard} /\ inside' = inside \cup {p} /\ UNCHANGED ticks
+Leave(p) == p \in inside /\ inside' = inside \ {p} /\ UNCHANGED ticks
+Next == \E p \in {"a", "b", "c", "d"} : Tick(p) \/ Enter(p) \/ Leave(p)
+Alone == Cardinality(inside) <= 1
+====`;
+const mutex = { module: roomFor('inside = {}') };
+const invariant = { module: roomFor('TRUE'), sections: 'INVARIANT Alone' };
+const twoSeats = { module: roomFor('Cardinality(inside) < 2') };
+
+/** A step is `Enter b`, or `Enter b a` if b first hears all that a knows. */
+function record(steps: readonly string[]): readonly Event[] {
+  const clocks = new Map<string, Record<string, number>>();
+  return steps.map((step) => {
+    const [action = '', process = '', sender = process] = step.split(' ');
+    const clock = { ...clocks.get(process) };
+    for (const [name, time] of Object.entries(clocks.get(sender) ?? {}))
+      clock[name] = Math.max(time, clock[name] ?? 0);
+    const seq = clock[process] ?? 0;
+    clock[process] = seq + 1;
+    clocks.set(process, clock);
+    return { process, seq, clock, action, params: [process] };
+  });
+}
+
+const validate = (events: readonly Event[], options: RoomOptions) =>
+  validateRoom({ run: [{ trace: 1, spec: 'Room', order: 'causal' }, ...events] }, options);
+const verdictOf = async (steps: readonly string[], options: RoomOptions) =>
+  (await validate(record(steps), options)).verdict;
+
+const visit = (p: string, after = p) => [`Enter ${p} ${after}`, `Leave ${p}`];
+const repeat = (count: number, ...steps: string[]) => Array.from({ length: count }, () => steps).flat();
+const rounds = (count: number) => repeat(count, ...visit('a', 'c'), ...visit('b', 'a'), ...visit('c', 'b'));
+
+describe.each([mutex, invariant])('two sections %#', (room) => {
+  it.each([
+    ['at the start', ['Tick a', 'Tick b a'], []],
+    ['in a streamed run', rounds(1700), rounds(20)],
+    [
+      'after long silence',
+      [...repeat(700, 'Tick a'), ...repeat(700, 'Tick b')],
+      repeat(700, 'Tick a', 'Tick b'),
+    ],
+  ])('%s must be ordered', async (_, before, after) => {
+    const run = (heard: string) => [
+      ...before,
+      ...visit('a', 'c'),
+      ...visit('b', heard),
+      'Tick c a',
+      'Tick c b',
+      ...after,
+    ];
+    expect([await verdictOf(run('c'), room), await verdictOf(run('a'), room)]).toEqual([
+      'diverges',
+      'conforms',
+    ]);
+  });
+});
+
+it('finds three sections where two may overlap', async () => {
+  const run = (heard: string) => [
+    ...rounds(50),
+    ...visit('a', 'c'),
+    ...visit('b', 'c'),
+    ...visit('c', heard),
+  ];
+  expect([await verdictOf(run('c'), twoSeats), await verdictOf(run('a'), twoSeats)]).toEqual([
+    'diverges',
+    'conforms',
+  ]);
+});
+
+it('says so if it cannot try every overlap', async () => {
+  const { verdict, unchecked } = await validate(
+    record(['Tick a', 'Tick b a', ...repeat(400, 'Tick a', 'Tick b')]),
+    mutex,
+  );
+  expect([verdict, unchecked]).toMatchObject([
+    'conforms',
+    [{ name: 'the order of concurrent events', status: 'waived' }],
+  ]);
+});
+
+it('fails a generated run exactly if two of its sections are concurrent', async () => {
+  let seed = 7;
+  const pick = (): string => 'abcd'[((seed = (seed * 48_271) % 2_147_483_647) >> 4) % 4] as string;
+  const verdicts = new Set<string>();
+  for (let i = 0; i < 40; i++) {
+    const steps = Array.from({ length: 3 }, () => [
+      ...Array.from({ length: 8 }, () => `Tick ${pick()} ${pick()}`),
+      ...visit(pick(), pick()),
+    ]);
+    const events = record(steps.flat());
+    const entries = events.filter(({ action }) => action === 'Enter');
+    // A section ends with the next event of its process.
+    const isConcurrent = entries.some((one, index) =>
+      entries.slice(index + 1).some(({ clock }) => (clock[one.process] ?? 0) < one.seq + 2),
+    );
+    const { verdict } = await validate(events, mutex);
+    expect(verdict, steps.join()).toBe(isConcurrent ? 'diverges' : 'conforms');
+    verdicts.add(verdict);
+  }
+  expect(verdicts.size).toBe(2);
+});
