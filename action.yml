@@ -19,6 +19,9 @@ inputs:
   together:
     description: 'Whether all traces belong to one run: true or false'
     default: 'false'
+  separately:
+    description: 'Whether each trace file is a run of its own, even if the files may be one run: true or false'
+    default: 'false'
   per-directory:
     description: 'Whether the files of each directory are one run: true or false'
     default: 'false'
@@ -75,6 +78,7 @@ runs:
         model: ${{ inputs.model }}
         map: ${{ inputs.map }}
         together: ${{ inputs.together }}
+        separately: ${{ inputs.separately }}
         per_directory: ${{ inputs.per-directory }}
         allow: ${{ inputs.allow }}
         deny: ${{ inputs.deny }}
@@ -92,6 +96,7 @@ runs:
         common=() options=()
         if [[ $args = *[![:space:]]* ]]; then while IFS= read -r word; do common+=("${word#=}"); done <<< "$words"; fi
         common+=(${allow:+"--allow=$allow"} ${deny:+"--deny=$deny"} "--junit=$report/report.xml" "--html=$report/report.html")
+        case $separately in true) common+=(--separately) ;; false) ;; *) fail "separately must be true or false, not $separately" ;; esac
         paths=($models)
         if [[ $traces != *[![:space:]]* ]]; then
           [[ $paths ]] || fail "set the input models or traces"

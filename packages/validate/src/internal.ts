@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { filesOfPossibleRuns } from './conclude/both-readings.js';
 export { concludeReports, uncheckedOf } from './conclude/conclude.js';
 export { type CommandModels, searchOptions } from './context.js';
 export { eachRun, groupByDirectory } from './find/runs.js';
@@ -17,6 +18,6 @@ export { signatures } from './paxos/lines.js';
 export { loadObservedPaxos, observedPaxosLoader } from './paxos/slot-model.js';
 export { paxosView } from './paxos/view.js';
 export type { Shard, SkippedFile } from './result.js';
-export { type Execution, readOptionFile } from './run/executions.js';
+export { type Execution, loadMapping, readOptionFile } from './run/executions.js';
 export { hasObservedTrace } from './run/observed-runs.js';
 export { type ConcludedTraces, concludeTraces } from './validate-traces.js';

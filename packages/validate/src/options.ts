@@ -36,6 +36,8 @@ export interface ValidateTracesOptions extends RemarkOptions, ModelOptions {
   readonly map?: FileReference | undefined;
   /** Treats all inputs as one run: one trace per process, or a store's trace directories. */
   readonly together?: boolean | undefined;
+  /** Treats each file as a run of its own, even if files of different processes overlap in time or share clocks. */
+  readonly separately?: boolean | undefined;
   /** Treats the files of each directory as one run, as `together` does. A subdirectory is a run of its own. */
   readonly perDirectory?: boolean | undefined;
   /** Validates only this part of the files. The shards together have every file once, and one without a file conforms. */
@@ -76,6 +78,7 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   ballots: 'count',
   map: 'path',
   together: 'boolean',
+  separately: 'boolean',
   perDirectory: 'boolean',
   shard: ['{ index, count } with integers 1 <= index <= count', isShard],
   exclude: 'paths',
@@ -127,6 +130,8 @@ export function settingsOf(options: ValidateTracesOptions): Settings {
     rejectOptions(
       '"signal" for validateTraces requires "follow"; use "timeoutMs" to limit other validations',
     );
+  if (settings.separately === true && (settings.together === true || settings.perDirectory === true))
+    rejectOptions('--separately cannot be used with --together or --per-directory');
   if (settings.perDirectory !== true) return settings;
   if (settings.follow === true) rejectOptions('--per-directory cannot be used with --follow');
   // An engine is given one run at a time.

@@ -11,6 +11,7 @@ import {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import { validateInputs } from './choose/engines.js';
+import { findPossibleRuns, withJointReadings } from './conclude/both-readings.js';
 import { concludeReports } from './conclude/conclude.js';
 import { excuseIdleRuns, isPartial } from './conclude/idle-runs.js';
 import { withSkippedArchives } from './conclude/skipped-archives.js';
@@ -138,7 +139,7 @@ async function validateShard(
   const files = filesOfShard(inputs, { index, count });
   const shard = { index, count, selected: files.length, total: inputs.files.length };
   if (files.length === 0) return { executions: [], skippedFiles: skippedByName(inputs), shard };
-  const found = await validateFiles({ ...inputs, files }, context);
+  const found = await validateFiles({ ...inputs, files }, context, inputs.files);
   const { mapping, ambiguousFiles, search } = context;
   const readOptions = { mapping, ambiguousFiles, expired: search.expired };
   const isUnread = found.executions.every(
@@ -149,15 +150,31 @@ async function validateShard(
   return { executions: [], skippedFiles: [...skippedByName(inputs), ...skipped], shard };
 }
 
-async function validateFiles(found: TraceFiles, context: EngineContext): Promise<Findings> {
+/** @param all also has the files of other shards, which may be parts of the same runs */
+async function validateFiles(
+  found: TraceFiles,
+  context: EngineContext,
+  all = found.files,
+): Promise<Findings> {
   context.host.beforeReading?.(found.files.filter((file) => segmentName(file) === undefined));
-  const inputs = found.files.map((file) => withDeadline(openInput(file), context.search.expired));
+  const inputs = all.map((file) => withDeadline(openInput(file), context.search.expired));
   try {
     assertPipesAreDistinct(inputs);
     const classified: ClassifiedInput[] = [];
     for (const input of inputs) classified.push(await classify(input, context.mapping));
     const candidates = context.options.together === true ? withEmptyLogs(classified) : classified;
-    const { executions, skippedFiles } = await validateInputs(candidates, context);
+    const runs = await findPossibleRuns(candidates, context);
+    const [own, joined] = [new Set(found.files), new Set(runs.flat())];
+    // A pipe that is read twice stays in memory.
+    const kept = (input: ClassifiedInput): ClassifiedInput =>
+      joined.has(input) && !input.canReopen ? { ...input, chunks: input.peek } : input;
+    const apart = candidates.filter(({ path }) => own.has(path)).map(kept);
+    const { executions: reports, skippedFiles } = await validateInputs(apart, context);
+    const executions = await withJointReadings(
+      reports,
+      runs.map((run) => run.map(kept)),
+      context,
+    );
     return {
       executions: executions.map((report) => withSkippedArchives(report, found.skipped)),
       skippedFiles: [...skippedByName(found), ...skippedFiles],

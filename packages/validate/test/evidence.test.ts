@@ -69,32 +69,3 @@ it('suspects clocks that were never merged', async () => {
   expect(await check({ clocks }, { deny: ['suspicious'] })).toBe('could not tell unordered-processes');
   expect(await check({ alone, merged: [...alone, ...visit('b', { a: 2 })] })).toBe('conforms');
 });
-
-describe('files that are checked separately', () => {
-  const log = (p: string, from: number, length = 2) => [
-    { ...header, order: 'interval' },
-    ...Array.from({ length }, (_, seq) => step(p, seq, { start: from + 10 * seq, end: from + 10 * seq + 1 })),
-  ];
-  const [a, b] = [log('a', 0), log('b', 3)];
-
-  it('are listed if they look like one run, and the remedies find the bug', async () => {
-    expect(await check({ a, b })).toBe('conforms separate-files');
-    expect(await check({ a, b }, { deny: ['suspicious'] })).toBe('could not tell separate-files');
-    expect(await check({ a: log('a', 0, streamed), b })).toBe('conforms separate-files');
-    expect(await check({ a, b }, { together: true })).toBe('diverges');
-    const runs = { '1/a': a, '1/b': b, '2/a': a, '2/b': b };
-    expect(await check(runs)).toBe('conforms separate-files');
-    expect(await check(runs, { perDirectory: true })).toBe('diverges');
-  });
-
-  it('are not listed if they look like independent runs', async () => {
-    expect(await check({ a, later: log('b', 20) })).toBe('conforms');
-    expect(await check({ a, b, again: a })).toBe('conforms');
-    expect(await check({ '1/a': a, '2/b': b }, { perDirectory: true })).toBe('conforms');
-  });
-
-  it('are only suspicious if one has several processes', async () => {
-    const whole = [...a, step('a', 0, { process: 'c', start: 20, end: 21 })];
-    expect(await check({ whole, b })).toBe('conforms unordered-processes');
-  });
-});

@@ -11,7 +11,7 @@ import { sharingTexts } from './shared-texts.js';
 import type { PageContent } from './types.js';
 
 export type { BallotMarks, PageContent, StateText, TraceStep, ValidatedTrace } from './types.js';
-export { toValidatedTrace, withLoggedLine } from './worker/validate-trace.js';
+export { toValidatedTrace } from './worker/validate-trace.js';
 
 /**
  * Returns the web UI as one self-contained HTML document.

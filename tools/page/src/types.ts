@@ -202,8 +202,6 @@ export interface ValidatedTrace {
   readonly steps: readonly TraceStep[];
   /** The number of steps that the specification allows. The next step, if any, is the divergence, or follows a violated invariant. */
   readonly allowed: number;
-  /** If the trace was converted from an application log by a mapping, the original text of the diverging line. */
-  readonly loggedLine?: string;
   /** For a partitioned log, the instances in `report.instances.reports`. The log itself has no steps. */
   readonly instances?: readonly ValidatedTrace[];
 }

@@ -66,6 +66,39 @@ describe('a trace', () => {
     expect(html).toContain('not checked: property Used');
   });
 
+  it.each([
+    ['{"action":"Lea', true],
+    [ndjson({ action: 'Leave', params: { u: 'node-1' } }), false],
+  ])('that ends with %j has a doubt: %s', async (last, hasDoubt) => {
+    const { html, result } = await open({ ...deskFiles, 'run.ndjson': deskTrace(sit('node-1')) + last });
+    expect(result.report.verdict).toBe(hasDoubt ? 'could not tell' : 'conforms');
+    expect([headingOf(html)?.includes('conforms'), html.includes('doubt skipped-lines')]).toEqual([
+      !hasDoubt,
+      hasDoubt,
+    ]);
+  });
+
+  it.each([
+    [1, 'diverges'],
+    [3, 'conforms'],
+  ])('in causal order, whose second visit has heard of %i events, %s', async (heard, verdict) => {
+    const events = ['Leave', 'Sit', 'Leave', 'Sit', 'Leave'].map((action, i) => {
+      const [process, seq] = i < 3 ? ['node-1', i] : ['node-2', i - 3];
+      const clock = { 'node-1': heard, [process]: seq + 1 };
+      return {
+        process,
+        seq,
+        clock,
+        ...(i === 0 ? { state: { seated: { '#set': [] } } } : { action, params: [process] }),
+      };
+    });
+    const { result } = await open({
+      ...deskFiles,
+      'run.ndjson': ndjson({ trace: 1, spec: 'Desk', order: 'causal' }, ...events),
+    });
+    expect(result.report.verdict).toBe(verdict);
+  });
+
   it('has its divergence explained with the message that matches the logged state', async () => {
     const { html } = await open({
       'Relay.tla': `---- MODULE Relay ----
@@ -96,7 +129,7 @@ describe('opened files', () => {
     );
   });
 
-  it('may include a mapping, and the logged line is shown', async () => {
+  it('may include a mapping, and only the event is shown of a line', async () => {
     const lines = [{ when: { '$.msg': 'sat' }, action: 'Sit', params: { u: '$.user' } }];
     const { html } = await open({
       ...deskFiles,
@@ -104,7 +137,7 @@ describe('opened files', () => {
       'map.json': JSON.stringify({ map: 1, spec: 'Desk', lines }, undefined, 1),
     });
     expect(redRows(html)).toEqual([2]);
-    expect(html.replaceAll('&quot;', '"')).toContain('{"msg":"sat","user":"node-2"}');
+    expect(html.replaceAll('&quot;', '"')).not.toContain('"msg"');
     expect(html).toContain('2 records: 2 events, 0 ignored, 0 unreadable');
   });
 

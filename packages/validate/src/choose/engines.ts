@@ -1,7 +1,6 @@
 // Hands each input to the engine of its route.
 
 import type { TraceReport } from '@synod/trace-validation/internal';
-import { withSeparateProcesses } from '../conclude/separate-processes.js';
 import type { EngineContext, Findings, Following } from '../context.js';
 import type { ClassifiedInput } from '../find/inputs.js';
 import { followLogRun, validateLogRuns } from '../run/log-runs.js';
@@ -141,7 +140,7 @@ export async function validateInputs(inputs: Inputs, context: EngineContext): Pr
     }
     for (const skipped of found.skippedFiles) skippedFiles.push(skipped);
   }
-  return { executions: await withSeparateProcesses(executions, inputs, context), skippedFiles };
+  return { executions, skippedFiles };
 }
 
 /** Validates a growing input with the engine that it would get if it were complete. */

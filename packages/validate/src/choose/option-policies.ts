@@ -19,6 +19,7 @@ export type OptionPolicy = Readonly<Record<keyof Settings, Treatment>>;
 const everyEngine = {
   project: 'apply',
   together: 'apply',
+  separately: 'apply',
   perDirectory: 'apply',
   shard: 'apply',
   exclude: 'apply',

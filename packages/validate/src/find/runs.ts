@@ -5,12 +5,12 @@ import { eachExecution, loadMapping, type ReadOptions, type ReadResult } from '.
 
 type TargetOpener = ReturnType<typeof createTargetOpener>;
 
-const openers = new WeakMap<ValidationContext['options'], TargetOpener>();
+const openers = new WeakMap<ValidationContext['search'], TargetOpener>();
 
-/** The runs of one validation share its options, and so an opener, which opens each specification once. */
+/** The runs of one validation share its limits, and so an opener, which opens each specification once. */
 export function sharedTargetOpener(context: ValidationContext): TargetOpener {
-  const opener = openers.get(context.options) ?? createTargetOpener(context);
-  openers.set(context.options, opener);
+  const opener = openers.get(context.search) ?? createTargetOpener(context);
+  openers.set(context.search, opener);
   return opener;
 }
 
@@ -28,7 +28,7 @@ export async function* eachRun(
   options: ReadOptions & { readonly perDirectory?: boolean },
 ): AsyncGenerator<ReadResult> {
   if (options.perDirectory !== true) return yield* eachExecution(files, options);
-  const mapping = options.map === undefined ? undefined : await loadMapping(options.map);
+  const mapping = options.mapping ?? (options.map === undefined ? undefined : await loadMapping(options.map));
   for (const run of groupByDirectory(files))
     yield* eachExecution(run, { ...options, mapping, together: true });
 }

@@ -11,7 +11,7 @@ import { loadMapping, openTraceStream, sourceOf } from './executions.js';
 
 const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
-const kitSpecs: ReadonlySet<string> = new Set([...observedSpecs, 'ObservedPaxos']);
+export const kitSpecs: ReadonlySet<string> = new Set([...observedSpecs, 'ObservedPaxos']);
 
 /** Whether a file, or the mapping, names a specification of the Raft or Paxos kit. Pipes are left unread. */
 export async function hasObservedTrace(

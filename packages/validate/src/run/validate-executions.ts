@@ -13,7 +13,6 @@ import {
   withUncheckedDecisions,
 } from '@synod/trace-validation/internal';
 import { withCfg } from '../choose/open-target.js';
-import { FileSpans } from '../conclude/file-spans.js';
 import { withSafeDeviation } from '../conclude/safe-deviation.js';
 import {
   type EngineContext,
@@ -45,12 +44,9 @@ export async function searchExecutions(
 ): Promise<Findings> {
   const { options } = context;
   const results: (TraceReport | TlcCase | ReadFailure)[] = [];
-  const spans = new FileSpans();
-  const validate = (stream: RunStream): Promise<TraceReport | InputError> =>
-    validateStream({ ...stream, batches: spans.watch(stream) }, context);
+  const validate = (stream: RunStream): Promise<TraceReport | InputError> => validateStream(stream, context);
   for (const run of options.together === true ? [inputs] : inputs.map((input) => [input])) {
     for (const result of await readOrValidate(run, context, validate)) {
-      if ('trace' in result) spans.add(result.files, result.trace);
       results.push('trace' in result ? await validateExecution(result, context) : result);
     }
   }
@@ -70,7 +66,7 @@ export async function searchExecutions(
       );
     else reports.push(result);
   }
-  return { executions: spans.amend(reports), skippedFiles: skipped };
+  return { executions: reports, skippedFiles: skipped };
 }
 
 async function validateExecution(

@@ -27,8 +27,6 @@ interface DivergenceProps {
   readonly rows: readonly RunRow[];
   /** The index in `rows` of the earlier Paxos promise (phase 1b) that the diverging step breaks. */
   readonly promiseRow: number | undefined;
-  /** If the trace was converted from an application log, the original log line of the diverging step. */
-  readonly loggedLine: string | undefined;
   /** The indexes in `rows` of the steps that last changed a value that the diverging step depends on. */
   readonly causes: readonly number[];
   readonly goTo: (position: number) => void;
@@ -41,7 +39,6 @@ export function DivergencePanels({
   rows,
   promiseRow,
   causes,
-  loggedLine,
   goTo,
 }: DivergenceProps): JSX.Element {
   const { first, suggestions = [], rule } = divergence;
@@ -79,15 +76,7 @@ export function DivergencePanels({
               </li>
             ))}
           <li>
-            {loggedLine !== undefined && (
-              <>
-                Line {first.line}, as logged:
-                <code class="raw">{loggedLine}</code>
-              </>
-            )}
-            {loggedLine === undefined && first.line !== undefined
-              ? `The event on line ${first.line}:`
-              : 'As a trace event:'}
+            {first.line !== undefined ? `The event on line ${first.line}:` : 'As a trace event:'}
             <code class="raw">{rawEventText(first)}</code>
           </li>
           {rule?.loggingHint !== undefined && <li>Usual logging mistakes: {rule.loggingHint}</li>}

@@ -297,7 +297,6 @@ function TraceView({ result, controls: { at, onMove, linkTo } }: TraceProps): JS
         {divergence !== undefined && (
           <DivergencePanels
             {...{ report, divergence, rows, causes }}
-            loggedLine={result.loggedLine}
             promiseRow={rows[allowed]?.brokenPromiseRow}
             goTo={goTo}
           />

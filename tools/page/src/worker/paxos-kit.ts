@@ -8,7 +8,6 @@ import {
   type TraceFile,
   toValidatedTrace,
   type ValidationOptions,
-  withOriginalLine,
 } from './validate-trace.js';
 
 /**
@@ -33,7 +32,5 @@ export async function validatePaxosRun(
       onChecked: (_, run) => void (view = paxosView(run)),
     },
   );
-  return escapeInvisible(
-    withOriginalLine({ ...toValidatedTrace(applyRemarks(report, {}), undefined), ...view }, files, mapping),
-  );
+  return escapeInvisible({ ...toValidatedTrace(applyRemarks(report, {}), undefined), ...view });
 }

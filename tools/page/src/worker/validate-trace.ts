@@ -16,15 +16,8 @@ import {
   type TraceEvent,
 } from '@synod/conformance/browser/internal';
 import { joinParts, type RunValidation, silentLogWarning } from '@synod/conformance/internal';
-import {
-  escapeInvisible,
-  laneRows,
-  listedRuns,
-  orderedPrefixes,
-  shorten,
-} from '@synod/conformance/text/internal';
+import { escapeInvisible, laneRows, listedRuns, orderedPrefixes } from '@synod/conformance/text/internal';
 import { InputError, type TlaValue } from '@synod/tla';
-import { decodeText } from '@synod/tla/internal';
 import { toBallotState } from '../state/ballot-state.js';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
@@ -48,9 +41,6 @@ export interface ValidationOptions {
 
 /** The length of the longest value of a variable for which `ChosenAt` is evaluated. */
 const maxMarkedLength = 10_000;
-
-/** The length to which a line of an application log is truncated. */
-const maxLogLineLength = 2000;
 
 /**
  * The number of final events whose states are sent to the page. The states before and after each step that caused a
@@ -83,18 +73,7 @@ export async function validateTraceFiles(
     }),
   });
   const result = await withBallotMarks(toValidatedTrace(report, validationResult), source);
-  return escapeInvisible(withOriginalLine(result, files, mapping));
-}
-
-/** Adds the diverging line, if the files are application logs. */
-export function withOriginalLine(
-  result: ValidatedTrace,
-  files: readonly TraceFile[],
-  mapping: OpenedFile | undefined,
-): ValidatedTrace {
-  const textOf = (file: string): string =>
-    decodeText(files.find(({ name }) => name === file)?.bytes ?? new Uint8Array(), { file });
-  return mapping === undefined ? result : withLoggedLine(result, textOf);
+  return escapeInvisible(result);
 }
 
 // Evaluation takes time in proportion to the state, so the large states of a long trace are left unshaded.
@@ -140,31 +119,6 @@ export async function readTraceFiles(
   return silent.length === 0
     ? trace
     : { ...trace, warnings: [...trace.warnings, ...silent.map(({ name }) => silentLogWarning(name))] };
-}
-
-/**
- * Adds the diverging line of an application log to a result.
- *
- * @param textOf returns the contents of a log file, or undefined if it cannot be read again
- */
-export function withLoggedLine(
-  result: ValidatedTrace,
-  textOf: (file: string) => string | undefined,
-): ValidatedTrace {
-  if (result.instances !== undefined) {
-    const texts = new Map<string, string | undefined>();
-    const textOnce = (file: string): string | undefined => {
-      if (!texts.has(file)) texts.set(file, textOf(file));
-      return texts.get(file);
-    };
-    return { ...result, instances: result.instances.map((instance) => withLoggedLine(instance, textOnce)) };
-  }
-  const { file, line } = result.report.divergence?.first ?? {};
-  if (file === undefined || line === undefined) return result;
-  const text = textOf(file)?.split('\n', line)[line - 1]?.trimEnd();
-  return text === undefined || text === ''
-    ? result
-    : { ...result, loggedLine: shorten(text, maxLogLineLength) };
 }
 
 /**

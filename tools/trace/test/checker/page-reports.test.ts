@@ -75,18 +75,6 @@ it('no page is written for a module that has a Java override', async () => {
   expect([status, stderr]).toEqual([2, expect.stringContaining('Wait.class')]);
 });
 
-it('the report of a log validated with --map has the diverging line as it was logged', async () => {
-  const { judged: results } = await reportOf(
-    'validate',
-    'app.log',
-    '--map',
-    'map.json',
-    '--spec',
-    'Wait.tla',
-  );
-  expect(results?.[0]?.loggedLine).toBe('{"op":"Wake","note":"too early"}');
-});
-
 it('the report writes a model value that is not an identifier as a string, which the page can parse', async () => {
   const { judged: results } = await reportOf('validate', 'paxos.ndjson', '--engine', 'model');
   expect(results?.[0]?.start?.['maxBal']).toContain('"node-1"');

@@ -112,6 +112,46 @@ describe('the traces and models inputs', () => {
   });
 });
 
+describe('doubts and readings', () => {
+  const timed = (process: string, ...times: number[]) =>
+    [
+      { trace: 1, spec: 'Chair', order: 'interval' },
+      ...times.map((start, seq) => ({
+        process,
+        seq,
+        start,
+        end: start,
+        action: seq % 2 ? 'Resign' : 'Claim',
+      })),
+    ]
+      .map((line) => `${JSON.stringify(line)}\n`)
+      .join('');
+  const files = {
+    'm/Chair.tla':
+      "---- MODULE Chair ----\nVARIABLE on\nInit == on = FALSE\nClaim == ~on /\\ on' = TRUE\nResign == on /\\ on' = FALSE\nNext == Claim \\/ Resign\n====",
+    'm/Chair.cfg': 'INIT Init NEXT Next',
+    'a.ndjson': timed('a', 0, 10),
+    'b.ndjson': timed('b', 3, 5),
+    'polite.ndjson': timed('a', 0, 1, 8, 10),
+    'torn.ndjson': `${timed('a', 0, 10)}{"action":"Cl`,
+  };
+
+  it.each([
+    [{ traces: 'torn.ndjson' }, 2, 'doubt skipped-lines'],
+    [{ traces: 'torn.ndjson', allow: 'skipped-lines' }, 0, 'allowed skipped-lines'],
+    [{ traces: 'a.ndjson b.ndjson' }, 2, '--separately'],
+    [{ traces: 'a.ndjson b.ndjson', separately: 'true' }, 0, '3 passed'],
+    [{ traces: 'a.ndjson b.ndjson', together: 'true' }, 1, 'diverges'],
+    [{ traces: 'polite.ndjson b.ndjson' }, 0, '3 passed'],
+    [{ traces: 'a.ndjson', separately: 'yes' }, 2, 'must be true or false'],
+  ])('%j exits with %i', (inputs, status, text) => {
+    expect(run(files, { models: 'm', ...inputs }, installed)).toMatchObject({
+      status,
+      output: expect.stringContaining(text),
+    });
+  });
+});
+
 describe('invariants', () => {
   const files = {
     'Stock.tla': `---- MODULE Stock ----

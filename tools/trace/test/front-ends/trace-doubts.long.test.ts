@@ -1,11 +1,12 @@
 // Each doubt about a trace has a faulty input and a correct twin, with the same verdict in every front end.
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readMappedLog, readMapping } from '@synod/conformance';
 import { openSpecification } from '@synod/conformance/vitest';
 import { writeFiles } from '@synod/testing';
 import { type ValidateTracesOptions, validateTraces } from '@synod/validate';
 import { describe, expect, it } from 'vitest';
-import { synod } from '../synod.js';
+import { root, synod } from '../synod.js';
 
 const ndjson = (...lines: readonly object[]) => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 
@@ -16,7 +17,9 @@ Init == stock = 0
 Add == stock' = stock + 1
 Take == stock' = stock - 1
 Sell == stock > 0 /\ stock' = stock - 1
-Next == Add \/ Take \/ Sell
+Count == stock' = stock + 10
+Audit(u) == u = 1 /\ Count
+Next == Add \/ Take \/ Sell \/ \E u \in 1..2 : Audit(u)
 NotNegative == stock >= 0
 NotRound == stock # 5000
 Always == []NotNegative
@@ -81,6 +84,7 @@ describe.each([
   ['skipped-lines', '', `${steps('Add')}{"action":"Ta`, steps('Add', 'Take')],
   ['no-steps', '', ndjson(header, { state: { stock: 0 } }), ndjson(header, { state: { stock: 1 } })],
   ['order-dependent', '', sale({}), sale({ a: 3 })],
+  ['dropped-parameter', '', steps('Count'), ndjson(header, { action: 'Audit', params: [1] })],
   ['initial-states-only', 'PROPERTY NotNegative', steps('Take', 'Add'), steps('Add', 'Take')],
 ] as const)('the doubt %s', (doubt, sections, faulty, correct) => {
   it('stands unless it is allowed', async () => {
@@ -126,13 +130,16 @@ describe('a log', () => {
 
   it.each([
     ['is not JSON', '{"action":"Take","n":NaN}\n'],
+    ['is encoded twice', `${JSON.stringify('{"action":"Take"}')}\n`],
     ['is in UTF-16', Buffer.from('{"action":"Take"}\r\n', 'utf16le')],
   ])('does not pass if a line %s, even if other lines are ignored', async (_, line) => {
     const log = Buffer.concat([Buffer.from(added), Buffer.from(line)]);
-    const fields = { otherLines: 'ignore' };
+    const fields = { otherLines: 'ignore', lines: [rule('Add'), rule('Take'), { ignore: true }] };
     expect(await validate(log, fields)).toBe('could not tell');
     expect(await validate(log, fields, '', { allow: ['skipped-lines'] })).toBe('conforms');
-    expect(await validate(`${added}a remark\n`, fields)).toBe('conforms');
+    expect(await validate(`${added}a remark\n${JSON.stringify('{"action":"Rest"}')}\n`, fields)).toBe(
+      'conforms',
+    );
   });
 
   it.each([
@@ -143,6 +150,57 @@ describe('a log', () => {
     expect(await validate(log, { partitionBy: '$.id' }, 'PROPERTY NotNegative')).toBe(verdict);
   });
 });
+
+it.each([
+  [['Sell', 'Add'], [], 2],
+  [['Sell', 'Add'], ['coarse-times'], 0],
+  [['Add', 'Sell'], [], 0],
+] as const)('spans %j that start in one millisecond, allowing %j', async (names, allow, status) => {
+  const spans = names.map((name, i) => ({
+    name,
+    startTimeUnixNano: '1772442847000000000',
+    endTimeUnixNano: `17724428470000${30 - i}000`,
+  }));
+  const log = ndjson({ resourceSpans: [{ scopeSpans: [{ spans }] }] });
+  const mapping = JSON.stringify({ map: 1, spec: 'Shelf', format: 'otlp', lines: [{ action: '$.name' }] });
+  const cwd = writeFiles({
+    'Shelf.tla': shelf,
+    'Shelf.cfg': 'INIT Init NEXT Next',
+    'map.json': mapping,
+    'otlp.json': log,
+  });
+  const [spec, map, file] = [join(cwd, 'Shelf.tla'), join(cwd, 'map.json'), join(cwd, 'otlp.json')];
+  const flags = allow.flatMap((doubt) => ['--allow', doubt]);
+  expect((await synod(['validate', file, '--spec', spec, '--map', map, ...flags])).status).toBe(status);
+  expect(exitCodes[(await validateTraces([file], { spec, map, allow })).verdict]).toBe(status);
+  const trace = await readMappedLog(readMapping(mapping, map), { file, chunks: [log] });
+  const model = await openSpecification({ spec });
+  const match = () => expect(trace).toConformTo(model, { allow });
+  if (status === 0) match();
+  else expect(match).toThrow('coarse-times');
+});
+
+// A matcher is given its model, so it cannot leave one out.
+it.each([
+  ['Edited == 1', [], 2],
+  ['Edited == 1', ['left-out'], 0],
+  ['', [], 0],
+] as const)(
+  'a copy of a bundled module with %j that the engine overrules, allowing %j',
+  async (edit, allow, status) => {
+    const text = readFileSync(join(root, 'specs/Consensus.tla'), 'utf8');
+    const cwd = writeFiles({
+      'Consensus.tla': edit === '' ? text : text.replace(/^====/m, `${edit}\n====`),
+      'Consensus.cfg': 'CONSTANT Value = {v1} SPECIFICATION Spec',
+      'run.ndjson': ndjson({ trace: 1, spec: 'Consensus' }, { state: { chosen: { '#set': ['v1'] } } }),
+    });
+    const file = join(cwd, 'run.ndjson');
+    expect(
+      (await synod(['validate', file, '--engine=model', ...allow.map((doubt) => `--allow=${doubt}`)])).status,
+    ).toBe(status);
+    expect(exitCodes[(await validateTraces([file], { engine: 'model', allow })).verdict]).toBe(status);
+  },
+);
 
 describe('a run of a kit', () => {
   const lines = (text: string) =>

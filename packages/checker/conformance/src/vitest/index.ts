@@ -5,8 +5,6 @@
  */
 
 import { createRequire } from 'node:module';
-import { type RemarkOptions } from '@synod/checklist/internal';
-import type { Thresholds } from '@synod/model-testing/internal';
 import type { Specification } from '@synod/spec';
 import type { Model, Vocabulary } from '@synod/state-space/internal';
 import type { FileReference } from '@synod/state-space/node/internal';
@@ -14,7 +12,7 @@ import { InputError } from '@synod/tla';
 import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 import * as vitest from 'vitest';
 import { withFailureData } from './failure.js';
-import { toCover } from './to-cover.js';
+import { type CoverOptions, toCover } from './to-cover.js';
 import { finishAssertions, toTranscribe } from './to-transcribe.js';
 import { type ConformOptions, toConformTo } from './trace-matchers.js';
 
@@ -23,6 +21,7 @@ export type { Json } from '@synod/tla';
 // Lets a user's declaration files name the types in results through `synod/conformance`. It loads no code.
 export type {} from '../index.js';
 export * from '../models.js';
+export type { CoverOptions } from './to-cover.js';
 export type { ConformOptions, TraceInput } from './trace-matchers.js';
 
 /** The matchers that importing this module adds to `expect`. */
@@ -33,7 +32,7 @@ export interface ConformanceMatchers {
    * Asserts that all traces in an array conform, and that they cover the given percentages of the model. A step counts
    * as covered only if a trace definitely took it. Synchronous.
    */
-  toCover(model: Model<Vocabulary>, thresholds: Thresholds & RemarkOptions): void;
+  toCover(model: Model<Vocabulary>, thresholds: CoverOptions): void;
   /**
    * Asserts that a TypeScript specification is equivalent to a TLA+ module. The cfg file defaults to NAME.cfg next to
    * NAME.tla. The module's path is relative to the working directory or to the test file. Must be awaited.

@@ -16,6 +16,10 @@ import { InputError } from '@synod/tla';
 import { checkOptions, thousands } from '@synod/tla/internal';
 import {
   divergenceText,
+  FileSpan,
+  isJoinable,
+  joinTraces,
+  possibleRuns,
   shorten,
   splitInstances,
   type Trace,
@@ -23,6 +27,12 @@ import {
 } from '@synod/trace-validation/internal';
 import { eventsToDivergence, type MatcherResult } from './failure.js';
 import { assertModel, type TraceInput, validateInput, withLocation } from './trace-matchers.js';
+
+/** The options of `toCover`. */
+export interface CoverOptions extends Thresholds, RemarkOptions {
+  /** Treats each trace as a run of its own, even if traces of different processes overlap in time or share clocks. */
+  readonly separately?: boolean | undefined;
+}
 
 /**
  * Asserts that conforming traces meet the coverage thresholds. A step counts as covered only if a trace definitely
@@ -34,13 +44,15 @@ import { assertModel, type TraceInput, validateInput, withLocation } from './tra
 export function toCover(
   received: readonly TraceInput[],
   model: Model<Vocabulary>,
-  thresholds: Thresholds & RemarkOptions,
+  thresholds: CoverOptions,
 ): MatcherResult {
   assertModel(model, 'toCover');
-  checkOptions(thresholds, { ...thresholdKinds, ...remarkOptionKinds }, 'toCover');
+  checkOptions(thresholds, { ...thresholdKinds, ...remarkOptionKinds, separately: 'boolean' }, 'toCover');
   assertCoverArguments(received, thresholds);
-  const report = withLocation(() => measureCoverage(received, model));
-  const { conclusion, missed } = withLocation(() => concludeCoverage(model.space, report, thresholds));
+  const { separately, ...rest } = thresholds;
+  const report = withLocation(() => measureCoverage(received, model, separately));
+
+  const { conclusion, missed } = withLocation(() => concludeCoverage(model.space, report, rest));
   // An inconclusive result must not satisfy `.not` either.
   assertDecided(conclusion);
   const pass = conclusion.verdict === 'passed';
@@ -48,7 +60,12 @@ export function toCover(
   return { pass, message: () => coverageMessage({ ...report, unchecked: conclusion.unchecked }, missed) };
 }
 
-function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
+function measureCoverage(
+  traces: readonly TraceInput[],
+  model: Model<Vocabulary>,
+  separately = false,
+): CoverageReport {
+  const parts = new Map<FileSpan, Trace>();
   const suite = coverageSuiteFor(model);
   for (const [index, input] of traces.entries()) {
     // The suite lists the doubts again, and they are judged for all traces together.
@@ -64,8 +81,40 @@ function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>
         ? [validation]
         : splitInstances(input as Trace).map((instance) => validateTrace(instance, validation.space));
     for (const run of validations) suite.add(report.files, { type: 'judged', validation: run });
+    const trace = report.instances === undefined ? validation.trace : (input as Trace);
+    if (!separately && isJoinable(trace.header))
+      parts.set(new FileSpan(report.files.join(), trace.header).add(trace.events), trace);
   }
+  for (const run of possibleRuns([...parts.keys()]))
+    assertConformsTogether(
+      run.map((span) => parts.get(span) as Trace),
+      model,
+    );
   return suite.report();
+}
+
+function assertConformsTogether(parts: readonly Trace[], model: Model<Vocabulary>): void {
+  let joined: Trace;
+  try {
+    // By itself, a log that is ordered by time may have a total order.
+    joined = joinTraces(
+      parts.map((part) =>
+        part.header.byTime ? { ...part, header: { ...part.header, order: 'interval' } } : part,
+      ),
+    );
+  } catch (error) {
+    if (error instanceof InputError) return;
+    throw error;
+  }
+  const divergence = divergenceText(
+    validateInput(joined, model, 'the joined traces', { allow: raisedBy.trace }).report,
+  );
+  if (divergence === undefined) return;
+  const remedy = 'If they are one run, pass the result of joinTraces, and otherwise { separately: true }';
+  throw new InputError(
+    'together',
+    `these traces conform separately, but not together. ${remedy}.\n${divergence}`,
+  );
 }
 
 function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {

@@ -168,7 +168,7 @@ describe('the error message suggests a fix', () => {
     [
       { format: { pattern: '^(?<n>\\d+)$' } },
       'sat ann',
-      'no line is matched by the pattern. Line 1: sat ann',
+      'no line is matched by the pattern. Line 1: it has another format',
     ],
     [{ lines: [{ action: '$.spans[*].name' }] }, {}, 'in "split"'],
     [{ format: 'logfmr' }, '', 'did you mean logfmt'],

@@ -78,7 +78,7 @@ describe('a log', () => {
     ]);
     expect(trace.header.spec).toBe('Spec');
     expect(trace.warnings).toEqual([
-      'log: line 3 was skipped (not JSON): panic: oh',
+      'log: line 3 was skipped (not JSON)',
       'log: line 4 was skipped (no matching rule in m.json); if this is intended, add a final rule {"ignore": true}',
     ]);
   });
@@ -95,7 +95,7 @@ describe('a log', () => {
     );
     expect(trace.warnings).toEqual([
       'log: 2 lines (2, 3) were skipped (no matching rule in m.json); if this is intended, add a final rule {"ignore": true}',
-      'log: 3 lines (4, 5, 6) were skipped (not JSON); line 4: a',
+      'log: 3 lines (4, 5, 6) were skipped (not JSON)',
       'log: no line matches rule 2 (B), rule 3 (X) of m.json',
     ]);
   });
@@ -135,7 +135,7 @@ describe('a log', () => {
       'm.json: the mapping produces no events from log: its first line has nam, level; rule 1 (A) expects "A" at $.name, but found nothing. Check the paths and values in "when".',
     ],
     ['only non-matching values', [{ name: 'a' }], 'expects "A" at $.name, but found "a". Check'],
-    ['scalars', [42], 'its first line is 42; rule 1'],
+    ['scalars', [42], 'its first line is a number; rule 1'],
     [
       'only ignored lines',
       [{ name: 'ignored' }],

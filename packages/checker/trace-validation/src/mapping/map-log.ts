@@ -5,11 +5,11 @@ import type { TraceSource } from '../read/stream.js';
 import { noteDropped } from '../report/dropped-values.js';
 import type { RecordCounts } from '../report/record-counts.js';
 import type { SkippedLines } from '../trace.js';
-import { assertNoEventInArray } from './arrays.js';
 import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
 import { ignoresNotice } from './journald.js';
 import type { ClockTally } from './logged-clocks.js';
+import { assertNoNestedEvent } from './nested-events.js';
 import { scopeOf } from './otlp.js';
 import { forgetCounts, instanceCounts, keyOfLine } from './partition.js';
 import { withField } from './path.js';
@@ -157,7 +157,7 @@ function mapRecord(item: LogValue, text: string, log: LogContext, tally: LogTall
   if (mapping.usesFileName === true) withField(json, '#file', log.file);
   const matched = firstMatchingRule(mapping.rules, json);
   if (matched === undefined || matched.rule.ignore) {
-    if (matched?.rule.conditions.length === 0) assertNoEventInArray(mapping.rules, json);
+    if (matched?.rule.conditions.length === 0) assertNoNestedEvent(mapping.rules, json);
     clocks?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
     if (matched?.rule.gap === true) tally.addGap(place, declaredLoss(matched.rule));
     else tally.add(item, text, matched?.rule);

@@ -40,7 +40,7 @@ describe('a path', () => {
     ['$.b', '$.b is missing ($ has a, , x-y, length)'],
     ['$.a.b', '$.a.b is missing ($.a has b.c)'],
     ['$.a["b.c"][5].d', '$.a["b.c"][5].d is missing ($.a["b.c"] is an array of length 2)'],
-    ['$.a["b.c"][1].d', '$.a["b.c"][1].d is missing ($.a["b.c"][1] is 7)'],
+    ['$.a["b.c"][1].d', '$.a["b.c"][1].d is missing ($.a["b.c"][1] is a number)'],
   ])('%s that selects nothing reports where the lookup failed', (text, message) => {
     const path = parsePath(text);
     expect(path && describeMissing(line, path)).toBe(message);

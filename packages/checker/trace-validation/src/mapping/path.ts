@@ -229,14 +229,17 @@ export function wildcardAdvice(text: string): string {
   return text.includes('[*]') ? ' To create one event per element, put the path with [*] in "split".' : '';
 }
 
-function describeContents(json: Json): string {
+/** Only the shape of a value, because the mapping does not read it. */
+export function describeContents(json: Json): string {
   if (Array.isArray(json)) return `is an array of length ${json.length}`;
-  return typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
+  if (json === null) return 'is null';
+  return typeof json === 'object' ? `has ${fieldNames(json)}` : `is a ${typeof json}`;
 }
 
 /** An abbreviated list of an object's field names. */
-export function fieldNames(json: { readonly [name: string]: Json } | readonly Json[]): string {
-  const names = Object.keys(json);
+function fieldNames(json: { readonly [name: string]: Json } | readonly Json[]): string {
+  // In logfmt, a word of prose is a key without a value.
+  const names = Object.keys(json).filter((name) => !bareKeysOf(json).includes(name));
   if (names.length === 0) return 'no fields';
   const text = names
     .slice(0, 12)

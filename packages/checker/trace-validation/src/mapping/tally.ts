@@ -1,5 +1,4 @@
 import { InputError, type Json, type Place } from '@synod/tla';
-import { describeValue, printable } from '../read/field-errors.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
 import { SilentLogError } from '../read/silent-log.js';
 import { type RecordCounts, unusedWarnings } from '../report/record-counts.js';
@@ -7,7 +6,7 @@ import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { oneLine } from './errors.js';
 import { decodeAdvice, formatAdvice, hasTextAroundJson, isStructured, otlpBatch } from './format-advice.js';
-import { fieldNames, undecodedAdvice } from './path.js';
+import { describeContents, undecodedAdvice } from './path.js';
 import { describeNonMatch, matchRule, type Rule } from './rule.js';
 
 /** The lines of one file that were skipped for one reason. It grows while the file is read. */
@@ -65,7 +64,7 @@ export class LogTally {
   readonly #mapping: Mapping;
   /** The skipped lines by reason, with the rest of their warning. */
   readonly #groups = new Map<string, { readonly lines: LineGroup; readonly warning: () => string }>();
-  /** The line that the warning quotes. Unlike `otherLine`, it is never an ignored line. */
+  /** The line that the warning describes. Unlike `otherLine`, it is never an ignored line. */
   #warningExample: NonJsonLine | undefined;
 
   constructor(mapping: Mapping, file: string, totals: LogTotals) {
@@ -221,8 +220,6 @@ export function finishLog(
 function noEventsReason(mapping: Mapping, { firstUnmapped, otherLine }: LogTally): string {
   if (firstUnmapped === undefined) return otherLineReason(mapping, otherLine as NonJsonLine);
   const { json, text } = firstUnmapped;
-  const description =
-    typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
   const rule = mapping.rules.find(({ ignore }) => !ignore);
   const match = rule && matchRule(rule, json);
   const failed = match?.type === 'mismatch' ? match.condition : undefined;
@@ -235,7 +232,7 @@ function noEventsReason(mapping: Mapping, { firstUnmapped, otherLine }: LogTally
     (failed && undecodedAdvice(json, failed.path)) ??
     (batch && `The line looks like an OTLP batch; set "split": "${batch.path}" in the mapping`) ??
     `Check the paths and values in "when"${hint === undefined ? '' : `. ${hint}`}`;
-  return `its first line ${description}; ${reason}. ${advice}`;
+  return `its first line ${describeContents(json)}; ${reason}. ${advice}`;
 }
 
 /** Returns advice on how to decode the first string field that contains structured data. */
@@ -248,13 +245,12 @@ function nestedAdvice(json: Json): string | undefined {
 
 function otherLineReason(mapping: Mapping, line: NonJsonLine): string {
   const { text, field, cause, place } = line;
-  if (field !== undefined)
-    return `${cause} in line ${place.line}: ${decodeAdvice(field, text) ?? printable(text)}`;
+  if (field !== undefined) return `${cause} in line ${place.line}${structureAdvice(line)}`;
   const isDefault = mapping.layout?.format === undefined;
   const detail =
     isStructured(text) || (isDefault && !line.isCorrupt)
       ? ` ${formatAdvice(text)}`
-      : `: ${cause ?? printable(text.trim())}`;
+      : `: ${cause ?? 'it has another format'}`;
   return `no line is ${formatName(mapping)}. Line ${place.line}${detail}`;
 }
 
@@ -282,13 +278,11 @@ function linesText({ count, lines: listed }: LineGroup): string {
   return `${count} lines (${listed.join(', ')}${count > listed.length ? ', …' : ''}) were`;
 }
 
-/**
- * Describes a line that is not in the format by its cause or its first characters, as in `; line 17: panic: oh`. Omits the line
- * number if it is the only one.
- */
+/** Says why a line is not in the format. It never quotes the line, which may hold secrets that the mapping does not read. */
 function describeOtherLine(line: NonJsonLine, count: number): string {
   const { place, cause, text, isTruncated } = line;
-  const reason = isTruncated ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
+  const reason = isTruncated ? 'truncated by an incomplete write' : cause;
   const advice = line.isCorrupt && /^\s/.test(text) ? continuationAdvice : structureAdvice(line);
-  return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}${advice}`;
+  const details = reason === undefined ? advice : `: ${reason}${advice}`;
+  return count === 1 || details === '' ? details : `; line ${place.line}${details}`;
 }

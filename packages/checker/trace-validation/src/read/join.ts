@@ -132,6 +132,13 @@ function sourceLocation({ header: { place }, events }: Trace): Place {
   return file === place.file ? place : { file };
 }
 
+/** Headers with different keys cannot be joined. */
+export function joinKey(header: TraceHeader): string {
+  const { spec, order, byTime, constants } = header;
+  const values = [...constants.keys()].toSorted().map((name) => [name, constantText(header, name)]);
+  return JSON.stringify([spec, byTime ? 'time' : hasClocks(order) || order, values]);
+}
+
 function checkAgreement(first: TraceHeader, part: TraceHeader): void {
   const { place } = part;
   const firstFile = first.place.file ?? 'the other file';

@@ -43,6 +43,7 @@ export const modelHelp = `
 export const traceHelp = `
 --map <file>         mapping file that converts log lines in another format to events
 --together           treat the inputs as one run: one trace per process, or a store's trace directory
+--separately         treat each file as a run of its own, even if the files may be one run
 --per-directory      treat the files of each directory as one run, as --together does
 --models <path>      also check these modules, cfg files or directories, and take each trace's model from them; can be repeated
 --no-models          as --models, but with none: check only the traces

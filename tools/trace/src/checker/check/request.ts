@@ -49,7 +49,8 @@ export function requestOf(command: Command, options: CheckOptions): CheckRequest
     models = command.name() === 'validate' ? false : undefined,
   } = options;
   const forModels = givenFlags(command, headings.models);
-  const traceFlags = givenFlags(command, headings.traces);
+  // That option also applies to the traces that lie among the models.
+  const traceFlags = givenFlags(command, headings.traces).filter((flag) => flag !== '--separately');
   const forTraces = [...traceFlags, ...(engine === 'synod' || engine === 'tlc' ? [] : ['--engine'])];
   const notForRows = [...forModels, ...forTraces].find((flag) => alone.has(flag));
   const common = {

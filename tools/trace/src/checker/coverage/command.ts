@@ -22,6 +22,7 @@ export interface CoverageOptions
       | 'variables'
       | 'map'
       | 'together'
+      | 'separately'
       | 'perDirectory'
       | 'maxFrontier'
       | 'timeout'
@@ -48,6 +49,7 @@ Measure how many of a specification's actions, transitions and states a set of t
 [trace...]               trace files or directories, as for "synod validate"
 --map <file>             mapping file that converts log lines in another format to events
 --together               treat the files as the traces of a single run, such as one per process
+--separately             treat each file as a run of its own, even if the files may be one run
 --per-directory          treat the files of each directory as one run, as --together does
 --max-frontier <n>       give up on a trace when more than n states match its events so far
 --timeout <seconds>      stop after this many seconds

@@ -29,9 +29,12 @@ import type { Project } from '@synod/models/internal';
 import { formatError, InputError } from '@synod/tla';
 import { findJsonSyntaxError, rejectOptions } from '@synod/tla/internal';
 import {
+  concludeTraces,
   type Execution,
   eachRun,
+  filesOfPossibleRuns,
   hasObservedTrace,
+  loadMapping,
   readOptionFile,
   type SkippedFile,
   searchOptions,
@@ -44,9 +47,15 @@ import { colours } from '../../terminal/display.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
-import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
+import {
+  assertSpecificationOptions,
+  catalogueOf,
+  cfgOf,
+  openFromOptions,
+  selectionOf,
+} from '../open/specification.js';
 import { publishResult, verdictCase } from '../reports/publish.js';
-import { withLocation } from '../validate/print-reports.js';
+import { reasonLine, withLocation } from '../validate/print-reports.js';
 import { skippedFilesText } from '../validate/skipped-text.js';
 import type { CoverageOptions } from './command.js';
 import { situationCoverage } from './situations.js';
@@ -76,6 +85,8 @@ export async function coverageCommand(
   );
   if ((options.model ?? graph ?? spec) === undefined && (await hasObservedTrace(inputs.files, map)))
     return situationCoverage(openProject, paths, options);
+  const mapping = map === undefined ? undefined : await loadMapping(map);
+  await assertOneReading(openProject, inputs.files, { options, mapping });
   const earlierReports: EarlierReport[] = [];
   for (const file of options.merge ?? []) earlierReports.push(await readEarlierReport(file));
   const progress = terminalProgress();
@@ -84,7 +95,7 @@ export async function coverageCommand(
   try {
     progress('loading the state graph');
     model = await openFromOptions(openProject, options, search.expired);
-    report = await measureCoverage(inputs, earlierReports, { model, options, search, progress });
+    report = await measureCoverage(inputs, earlierReports, { model, options, mapping, search, progress });
   } finally {
     progress.done();
   }
@@ -105,6 +116,25 @@ export async function coverageCommand(
   for (const message of missed) console.error(`synod: ${message}`);
   await writeReport({ ...report, unchecked: conclusion.unchecked }, conclusion, missed, options);
   return conclusion;
+}
+
+/** @throws InputError if files may be one run, and validating them both apart and together is inconclusive */
+async function assertOneReading(
+  openProject: () => Promise<Project>,
+  all: readonly string[],
+  { options, mapping }: Pick<CoverageContext, 'options' | 'mapping'>,
+): Promise<void> {
+  const { map, maxFrontier, allow, timeout, together, separately, perDirectory } = options;
+  if (all.length < 2 || perDirectory === true) return;
+  const files = await filesOfPossibleRuns(all, {
+    options: { together: together === true, separately: separately === true },
+    mapping,
+  });
+  if (files.length === 0) return;
+  const settings = { ...selectionOf(options), map, maxFrontier, allow, timeoutMs: timeout && timeout * 1000 };
+  const { executions, conclusion } = await concludeTraces(files, settings, catalogueOf(openProject, options));
+  const [reason] = executions.flatMap((report) => reasonLine(report) ?? []);
+  if (conclusion.verdict === 'inconclusive' && reason !== undefined) throw new InputError('together', reason);
 }
 
 async function writeReport(
@@ -210,6 +240,7 @@ type Warn = (warning: string) => void;
 interface CoverageContext {
   readonly model: Model;
   readonly options: CoverageOptions;
+  readonly mapping: Awaited<ReturnType<typeof loadMapping>> | undefined;
   readonly search: ReturnType<typeof searchOptions>;
   readonly progress: Progress;
 }
@@ -224,7 +255,7 @@ async function measureCoverage(
   earlierReports: readonly EarlierReport[],
   context: CoverageContext,
 ): Promise<CoverageReport> {
-  const { model, options, search, progress } = context;
+  const { model, options, mapping, search, progress } = context;
   const { files, ambiguousFiles } = inputs;
   const { expired } = search;
   const suite = suiteUntil(expired, model);
@@ -232,7 +263,7 @@ async function measureCoverage(
   const warnings = new Set(model.warnings);
   let filesRead = 0;
   const skipped: SkippedFile[] = [...skippedByName(inputs)];
-  for await (const result of eachRun(files, { ...options, ambiguousFiles, expired })) {
+  for await (const result of eachRun(files, { ...options, mapping, ambiguousFiles, expired })) {
     if ('error' in result && result.isNonTrace === true) {
       skipped.push(...result.files.map((file) => ({ file, reason: '' })));
     } else if ('error' in result) {

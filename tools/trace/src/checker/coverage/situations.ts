@@ -35,6 +35,7 @@ export async function situationCoverage(
   const settings = {
     map,
     together,
+    separately: options.separately,
     perDirectory: options.perDirectory,
     maxFrontier,
     timeoutMs,

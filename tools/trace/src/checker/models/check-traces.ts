@@ -14,7 +14,7 @@ import type { TracesJob } from './job.js';
 import { type JobResult, type Row, undecidedRow } from './row.js';
 
 export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promise<JobResult> {
-  const { library = [], constant = [], allow = [], deny = [], timeout, html, color } = flags;
+  const { library = [], constant = [], allow = [], deny = [], timeout, html, color, separately } = flags;
   const shared = {
     library,
     constant,
@@ -23,6 +23,7 @@ export async function checkTraces(job: TracesJob, flags: ValidateOptions): Promi
     color,
     ...(timeout && { timeout }),
     ...(html && { html }),
+    ...(separately && { separately }),
   };
   const options = job.hasOwnOptions ? flags : shared;
   const { result, viewerTraces } = await validatePaths(

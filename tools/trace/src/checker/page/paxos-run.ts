@@ -5,7 +5,6 @@ import { type PageContent, toValidatedTrace } from '@synod/page';
 import { isMapping } from '@synod/page/internal';
 import { readTextSync } from '@synod/tla/node/internal';
 import { concludeTraces, hasObservedTrace, traceFiles } from '@synod/validate/internal';
-import { withOriginalLogLines } from './logged-lines.js';
 
 /** Validates a run of the Paxos kit, which the browser cannot do. Returns undefined for any other files. */
 export async function paxosContent(
@@ -28,7 +27,7 @@ export async function paxosContent(
   const { executions, skippedFiles } = await concludeTraces(traces, { map, together }, host);
   const results = executions.map((report) => ({ ...toValidatedTrace(report, undefined), ...view }));
   const problems = skippedFiles.map(({ file, reason }) => `Skipped ${file}: ${reason}`);
-  return { judged: map === undefined ? results : withOriginalLogLines(results), problems };
+  return { judged: results, problems };
 }
 
 const isPaxosKit = ({ spec, model }: TraceHeader): boolean => spec === 'ObservedPaxos' && model === undefined;

@@ -83,7 +83,7 @@ export async function validatePaths(
       onPaxosRun: page && ((report, view) => void viewerTraces.push({ report, start: undefined, ...view })),
     });
     const viewer = page && (await import('./viewer.js'));
-    return { result, viewerTraces: viewer?.forViewer(result.executions, viewerTraces, options) ?? [] };
+    return { result, viewerTraces: viewer?.forViewer(result.executions, viewerTraces) ?? [] };
   } finally {
     progress.done();
     removeHandler?.();
@@ -103,6 +103,7 @@ function libraryOptions(
     ballots,
     map,
     together,
+    separately: options.separately,
     perDirectory,
     follow,
     maxFrontier,

@@ -27,6 +27,7 @@ export interface ValidateOptions extends RemarkOptions, LeftOutOption {
   readonly map?: string;
   /** Treat all files as parts of a single execution. */
   readonly together?: boolean;
+  readonly separately?: boolean;
   /** Treat the files of each directory as one execution. */
   readonly perDirectory?: boolean;
   readonly models?: readonly string[] | false;
