@@ -5,6 +5,7 @@ import type {
   PaxosView,
   ReportOptions,
   SearchOptions,
+  Trace,
   TraceReport,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
@@ -54,6 +55,8 @@ export interface EngineContext extends ValidationContext {
   readonly mapping: Mapping | undefined;
   /** Files that are skipped if they turn out not to be traces. */
   readonly ambiguousFiles: ReadonlySet<string>;
+  /** Receives the events that the general engine reads, so that nobody else has to read them again. */
+  readonly onRead?: (files: readonly string[], part: Pick<Trace, 'header' | 'events'>) => void;
   /** Passes the cases to `validate`, perhaps together with those of other runs, so that they share a JVM. */
   readonly batched: <Case>(
     validate: BatchValidator<Case>,

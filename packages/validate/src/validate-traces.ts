@@ -10,8 +10,7 @@ import {
   reportedVerdicts,
   type TraceReport,
 } from '@synod/trace-validation/internal';
-import { validateInputs } from './choose/engines.js';
-import { findPossibleRuns, withJointReadings } from './conclude/both-readings.js';
+import { validateBothWays } from './conclude/both-readings.js';
 import { concludeReports } from './conclude/conclude.js';
 import { excuseIdleRuns, isPartial } from './conclude/idle-runs.js';
 import { withSkippedArchives } from './conclude/skipped-archives.js';
@@ -163,18 +162,7 @@ async function validateFiles(
     const classified: ClassifiedInput[] = [];
     for (const input of inputs) classified.push(await classify(input, context.mapping));
     const candidates = context.options.together === true ? withEmptyLogs(classified) : classified;
-    const runs = await findPossibleRuns(candidates, context);
-    const [own, joined] = [new Set(found.files), new Set(runs.flat())];
-    // A pipe that is read twice stays in memory.
-    const kept = (input: ClassifiedInput): ClassifiedInput =>
-      joined.has(input) && !input.canReopen ? { ...input, chunks: input.peek } : input;
-    const apart = candidates.filter(({ path }) => own.has(path)).map(kept);
-    const { executions: reports, skippedFiles } = await validateInputs(apart, context);
-    const executions = await withJointReadings(
-      reports,
-      runs.map((run) => run.map(kept)),
-      context,
-    );
+    const { executions, skippedFiles } = await validateBothWays(candidates, new Set(found.files), context);
     return {
       executions: executions.map((report) => withSkippedArchives(report, found.skipped)),
       skippedFiles: [...skippedByName(found), ...skippedFiles],

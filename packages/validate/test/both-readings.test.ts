@@ -60,6 +60,16 @@ it.each<[string, Files, string, RoomOptions?]>([
   ['a directory per run', { '1/a': polite, '1/b': b, '2/a': a, '2/b': b }, 'conflict'],
   ['a directory per correct run', { '1/a': polite, '1/b': b, '2/a': polite, '2/b': b }, 'conforms'],
   ['both kinds of directory', { '1/a/x': polite, '1/b/x': b, '2/a/x': a, '2/b/x': b }, 'conflict'],
+  [
+    'many runs of one process',
+    Object.fromEntries(
+      Array.from({ length: 20 }, (_, i) => [
+        i,
+        a.map((line) => ('seq' in line ? { ...line, process: `p${i}` } : line)),
+      ]),
+    ),
+    'conflict',
+  ],
   ['declared directories', { '1/a': a, '2/b': b }, 'conforms', { perDirectory: true }],
   ['clocks of two holders', { a: clocked('a', 1), b: clocked('b', 1) }, 'conflict'],
   ['clocks that fit one order', { a: clocked('a', 2), b: clocked('b', 2, {}, 'causal') }, 'could not tell'],

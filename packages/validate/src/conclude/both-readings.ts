@@ -1,5 +1,6 @@
 // Processes that never hear of each other each conform alone, so files that may be one run are checked as one too.
 import { isDoubt } from '@synod/checklist/internal';
+import { limitError } from '@synod/state-space/internal';
 import { openInput } from '@synod/tla/node/internal';
 import {
   concludeTrace,
@@ -8,9 +9,10 @@ import {
   possibleRuns,
   type TraceReport,
 } from '@synod/trace-validation/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { headline } from '@synod/trace-validation/text/internal';
 import { validateInputs } from '../choose/engines.js';
-import type { EngineContext } from '../context.js';
+import type { EngineContext, Findings } from '../context.js';
 import { type ClassifiedInput, classify } from '../find/inputs.js';
 import { openTraceStream, sourceOf } from '../run/executions.js';
 import { kitSpecs } from '../run/observed-runs.js';
@@ -18,81 +20,118 @@ import { asInputError } from '../run/run-stream.js';
 
 type Inputs = readonly ClassifiedInput[];
 
-/** Consumes nothing. */
-export async function findPossibleRuns(
-  inputs: Inputs,
-  context: Pick<EngineContext, 'options' | 'mapping'>,
-): Promise<readonly Inputs[]> {
-  const { options, mapping } = context;
-  const candidates = inputs.filter(({ header }) => header !== undefined && isJoinable(header));
-  if (options.together === true || options.separately === true || candidates.length < 2) return [];
-  const spans = new Map<FileSpan, ClassifiedInput>();
-  for (const input of candidates) {
-    try {
-      const source = {
-        ...sourceOf({ ...input, chunks: input.canReopen ? input.chunks : input.peek }),
-        part: true,
-      };
-      const { header, batches } = await openTraceStream(mapping, {
-        ...source,
-        isLazy: true,
-        rawParameters: true,
-      });
-      const span = new FileSpan(input.path, header);
-      spans.set(span, input);
-      for await (const batch of batches) span.add(batch);
-      // A log that names no process is its own writer, but a kit has the names in its parameters.
-      if (kitSpecs.has(header.spec ?? '')) span.writers.delete(input.name);
-    } catch (error) {
-      // The file's own validation meets the error again.
-      asInputError(error);
-    } finally {
-      if (input.canReopen) input.close();
-    }
+/** With more files, the first few are tried first. If they are independent runs, that is much cheaper to find. */
+const maxJoinedAtOnce = 16;
+
+/** Independent runs have very many interleavings, and none may fit. */
+const maxJointFrontier = 20_000;
+
+const mayBePart = ({ header }: ClassifiedInput): boolean => header !== undefined && isJoinable(header);
+
+/** @param own the files to report on. The others belong to other shards, but perhaps to the same runs */
+export async function validateBothWays(
+  all: Inputs,
+  own: ReadonlySet<string>,
+  context: EngineContext,
+): Promise<Findings> {
+  const { together, separately } = context.options;
+  const isOwn = ({ path }: ClassifiedInput): boolean => own.has(path);
+  if (together === true || separately === true || all.filter(mayBePart).length < 2)
+    return validateInputs(all.filter(isOwn), context);
+  // A pipe that may be read twice stays in memory.
+  const inputs = all.map((input) =>
+    input.canReopen || !mayBePart(input) ? input : { ...input, chunks: input.peek },
+  );
+  const spans = new Map<string, FileSpan>();
+  const onRead: EngineContext['onRead'] = ([file = ''], { header, events }) => {
+    if (isJoinable(header)) spans.getOrInsertComputed(file, () => new FileSpan(file, header)).add(events);
+  };
+  const found = await validateInputs(inputs.filter(isOwn), { ...context, onRead });
+  const runs = await findPossibleRuns(inputs, context.mapping, spans);
+  if (context.search.expired()) {
+    if (found.executions.some(({ verdict }) => verdict !== 'conforms')) return found;
+    throw limitError(
+      'timed out before the files were compared. Increase --timeout, or pass --separately.',
+      undefined,
+    );
   }
-  return possibleRuns([...spans.keys()]).map((run) => {
-    const members = new Set(run.map((span) => spans.get(span)));
-    return candidates.filter((input) => members.has(input));
-  });
+  return { ...found, executions: await withJointReadings(found.executions, runs, context) };
 }
 
 /** For a command that reads its files itself, so pipes are left unread. */
 export async function filesOfPossibleRuns(
   files: readonly string[],
-  context: Pick<EngineContext, 'options' | 'mapping'>,
+  mapping: Mapping | undefined,
 ): Promise<readonly string[]> {
   const inputs: ClassifiedInput[] = [];
-  for (const input of files.map(openInput))
-    if (input.canReopen) inputs.push(await classify(input, context.mapping));
-  return (await findPossibleRuns(inputs, context)).flat().map(({ path }) => path);
+  for (const input of files.map(openInput)) if (input.canReopen) inputs.push(await classify(input, mapping));
+  return (await findPossibleRuns(inputs, mapping, new Map())).flat().map(({ path }) => path);
+}
+
+/** @param spans those of the files that have been read already */
+async function findPossibleRuns(
+  inputs: Inputs,
+  mapping: Mapping | undefined,
+  spans: Map<string, FileSpan>,
+): Promise<readonly Inputs[]> {
+  for (const input of inputs.filter((one) => mayBePart(one) && !spans.has(one.path))) {
+    try {
+      const { header, batches } = await openTraceStream(mapping, {
+        ...sourceOf(input),
+        part: true,
+        rawParameters: true,
+      });
+      const span = spans.getOrInsert(input.path, new FileSpan(input.path, header));
+      for await (const batch of batches) span.add(batch);
+      // A log that names no process is its own writer, but a kit has the names in its parameters.
+      if (kitSpecs.has(header.spec ?? '')) span.writers.delete(input.name);
+    } catch (error) {
+      // The file's own report has the error.
+      asInputError(error);
+    } finally {
+      input.close();
+    }
+  }
+  const byPath = new Map(inputs.map((input) => [input.path, input]));
+  return possibleRuns([...spans.values()]).map((run) => run.flatMap(({ file }) => byPath.get(file) ?? []));
 }
 
 /** Validates the files of each run together, and reconciles that with their own reports. */
-export async function withJointReadings(
+async function withJointReadings(
   apart: readonly TraceReport[],
   runs: readonly Inputs[],
   context: EngineContext,
 ): Promise<readonly TraceReport[]> {
-  const { options, search, host } = context;
-  const joint: EngineContext = {
-    ...context,
-    options: { ...options, together: true, shrink: false, suggestHidden: false },
-    host: { ...host, onSuspicion() {} },
-  };
   const replaced = new Map<TraceReport, readonly TraceReport[]>();
   const byFile = Map.groupBy(apart, ({ files }) => files[0]);
   for (const run of runs) {
     const own = run.flatMap(({ path }) => byFile.get(path) ?? []);
     if (own.length === 0) continue;
-    const together = worstOf((await validateInputs(run, joint)).executions);
+    const [worst, together] = [worstOf(own), await validateTogether(run, context)];
     // Files that cannot be joined, as with contradictory initial states, have only one reading.
-    if (together.verdict === 'could not tell' && together.events === 0 && !search.expired()) continue;
-    for (const [index, report] of own.entries())
-      if (worstOf(own).verdict !== together.verdict)
-        replaced.set(report, index > 0 ? [] : [conflict(worstOf(own), together)]);
-      else if (index === 0) replaced.set(report, [withDoubtsOf(together, report, own)]);
+    if (together.verdict === 'could not tell' && together.events === 0 && !context.search.expired()) continue;
+    if (worst.verdict === together.verdict) replaced.set(worst, [withDoubtsOf(together, worst, own)]);
+    else
+      for (const report of own)
+        replaced.set(report, report === worst ? [conflict(worst, together, run)] : []);
   }
   return apart.flatMap((report) => replaced.get(report) ?? report);
+}
+
+async function validateTogether(run: Inputs, context: EngineContext): Promise<TraceReport> {
+  const joint: EngineContext = {
+    ...context,
+    options: { ...context.options, together: true, shrink: false, suggestHidden: false, onWarning() {} },
+    search: { maxFrontier: maxJointFrontier, ...context.search },
+    host: { ...context.host, onSuspicion() {} },
+  };
+  const validate = async (inputs: Inputs): Promise<TraceReport> =>
+    worstOf((await validateInputs(inputs, joint)).executions);
+  for (const count of run.length > maxJoinedAtOnce ? [2, 8] : []) {
+    const report = await validate(run.slice(0, count));
+    if (report.verdict === 'diverges') return report;
+  }
+  return validate(run);
 }
 
 function worstOf(reports: readonly TraceReport[]): TraceReport {
@@ -100,8 +139,9 @@ function worstOf(reports: readonly TraceReport[]): TraceReport {
   return failed ?? reports.find(({ verdict }) => verdict !== 'conforms') ?? (reports[0] as TraceReport);
 }
 
-function conflict(apart: TraceReport, together: TraceReport): TraceReport {
-  const { files, spec, against, cfg, engine, order, events, seconds } = together;
+function conflict(apart: TraceReport, together: TraceReport, run: Inputs): TraceReport {
+  const files = run.map(({ path }) => path);
+  const { spec, against, cfg, engine, order, events, seconds } = together;
   const outcome = (report: TraceReport): string => {
     if (report.verdict === 'conforms') return 'they conform';
     const cause = (headline(report) ?? report.reason ?? '').replace(/\.$/, '');

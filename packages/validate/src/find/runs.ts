@@ -5,12 +5,12 @@ import { eachExecution, loadMapping, type ReadOptions, type ReadResult } from '.
 
 type TargetOpener = ReturnType<typeof createTargetOpener>;
 
-const openers = new WeakMap<ValidationContext['search'], TargetOpener>();
+const openers = new WeakMap<ValidationContext['search']['expired'], TargetOpener>();
 
-/** The runs of one validation share its limits, and so an opener, which opens each specification once. */
+/** The runs of one validation share its deadline, and so an opener, which opens each specification once. */
 export function sharedTargetOpener(context: ValidationContext): TargetOpener {
-  const opener = openers.get(context.search) ?? createTargetOpener(context);
-  openers.set(context.search, opener);
+  const opener = openers.get(context.search.expired) ?? createTargetOpener(context);
+  openers.set(context.search.expired, opener);
   return opener;
 }
 

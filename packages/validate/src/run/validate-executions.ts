@@ -44,9 +44,11 @@ export async function searchExecutions(
 ): Promise<Findings> {
   const { options } = context;
   const results: (TraceReport | TlcCase | ReadFailure)[] = [];
-  const validate = (stream: RunStream): Promise<TraceReport | InputError> => validateStream(stream, context);
+  const validate = (stream: RunStream): Promise<TraceReport | InputError> =>
+    validateStream({ ...stream, batches: watched(stream, context) }, context);
   for (const run of options.together === true ? [inputs] : inputs.map((input) => [input])) {
     for (const result of await readOrValidate(run, context, validate)) {
+      if ('trace' in result) context.onRead?.(result.files, result.trace);
       results.push('trace' in result ? await validateExecution(result, context) : result);
     }
   }
@@ -67,6 +69,13 @@ export async function searchExecutions(
     else reports.push(result);
   }
   return { executions: reports, skippedFiles: skipped };
+}
+
+async function* watched({ files, log, batches }: RunStream, { onRead }: EngineContext): RunStream['batches'] {
+  for await (const events of batches) {
+    onRead?.(files, { header: log.header, events });
+    yield events;
+  }
 }
 
 async function validateExecution(

@@ -17,10 +17,10 @@ interface Ration {
 
 /** What each action starts with, besides the length of the run. A frequent action then cannot starve a rare one. */
 const initialSteps = 50_000;
-/** What each second leg adds, so that the end of a long run is searched too. */
-const stepsPerLeg = 16;
+/** What the second legs after an event add, so that the end of a long run is searched too. */
+const stepsPerEvent = 128;
 /** For the legs after the second, in which three or more sections overlap. */
-const deepSteps = 5000;
+const deepSteps = 1000;
 
 /** An order that may fail. Otherwise, whether every two concurrent events were tried. */
 export function findOverlap(
@@ -30,6 +30,8 @@ export function findOverlap(
 ): Detour | boolean {
   const { processes } = run;
   const lanes = new Map(processes.map((process, lane) => [process, lane]));
+  const stepsPerLeg = Math.ceil(stepsPerEvent / Math.max(8, processes.length));
+  const lengths = Array.from(run.open().values(), ({ length }) => length);
   const rations = new Map<string | undefined, Ration>();
   const deep: Ration = { steps: deepSteps + run.length };
   // The legs read far apart, so each has its own buffers.
@@ -37,8 +39,8 @@ export function findOverlap(
   let isComplete = true;
 
   function branch(legs: Detour, cut: Cut, from: Checkpoint, ration: Ration): Detour | undefined {
-    for (const process of processes) {
-      if (legs.some((leg) => leg.process === process)) continue;
+    for (const [lane, process] of processes.entries()) {
+      if (cut[lane] === lengths[lane] || legs.some((leg) => leg.process === process)) continue;
       if (legs.length === 1) ration.steps = Math.max(0, ration.steps) + stepsPerLeg;
       const found = walk(legs, process, [...cut], from, ration);
       if (found !== undefined) return found;
@@ -54,6 +56,7 @@ export function findOverlap(
     ration: Ration,
   ): Detour | undefined {
     const logs = (logsByLeg[legs.length] ??= run.open());
+    const lane = lanes.get(process) as number;
     const pass = { observer: null, checkpoint: from };
     const block: TraceEvent[] = [];
     const fails = (): boolean =>
@@ -61,8 +64,7 @@ export function findOverlap(
     const failed = (): Detour => [...legs, { process, seq: Infinity }];
     for (const event of passOf(logs, process, cut)) {
       const { process: owner = '', seq = 0, action } = event;
-      const isOver = cut[lanes.get(process) as number] === logs.get(process)?.length;
-      if (isOver || legs.some((leg) => leg.process === owner)) break;
+      if (cut[lane] === lengths[lane] || legs.some((leg) => leg.process === owner)) break;
       // With too many hidden steps, a rejection proves nothing.
       if (--ration.steps < 0 || !pass.checkpoint.isExhaustive) {
         isComplete &&= ration === deep;

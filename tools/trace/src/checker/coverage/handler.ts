@@ -125,11 +125,8 @@ async function assertOneReading(
   { options, mapping }: Pick<CoverageContext, 'options' | 'mapping'>,
 ): Promise<void> {
   const { map, maxFrontier, allow, timeout, together, separately, perDirectory } = options;
-  if (all.length < 2 || perDirectory === true) return;
-  const files = await filesOfPossibleRuns(all, {
-    options: { together: together === true, separately: separately === true },
-    mapping,
-  });
+  if (all.length < 2 || [together, separately, perDirectory].includes(true)) return;
+  const files = await filesOfPossibleRuns(all, mapping);
   if (files.length === 0) return;
   const settings = { ...selectionOf(options), map, maxFrontier, allow, timeoutMs: timeout && timeout * 1000 };
   const { executions, conclusion } = await concludeTraces(files, settings, catalogueOf(openProject, options));
