@@ -10,6 +10,7 @@ import {
   allowancesIn,
   asymmetricConstant,
   describeFormula,
+  heapOf,
   hiddenVariable,
   isWholeView,
   readsTlcGet,
@@ -37,7 +38,8 @@ export interface Confirmable extends EngineExploration {
 }
 
 /** A state with more successors or larger values than this counts as several. A hidden history grows without end. */
-const perState = { successors: 100, bytes: 2000 };
+const perState = { successors: 100, bytes: 500 };
+const minBytes = 2e8;
 
 /** The reductions that may have merged different states. */
 function reductionsOf({ model: { lowered }, config, options, deadline }: Job): readonly Reduction[] {
@@ -124,6 +126,8 @@ export async function searchUnreduced(
     limits.steps === true ? Math.max(states, 20_000 + 50 * distinct) : Math.max(states * share, states / 100);
   const keeps = (waiver: string): boolean =>
     limits.steps !== true && reductions.some((one) => one.isAllowed && one.waiver === waiver);
+  const heapBytes = (): number => heapOf(engine)?.bytes ?? 0;
+  const earlierBytes = heapBytes();
   const second = await exploreEngine(
     {
       ...engine,
@@ -134,7 +138,11 @@ export async function searchUnreduced(
     {
       ...limits,
       limit: Math.min(limits.limit ?? Infinity, Math.ceil(budget)),
-      memory: Math.min(limits.memory ?? Infinity, perState.bytes * Math.max(states, budget)),
+      memory: Math.min(
+        limits.memory ?? Infinity,
+        Math.max(minBytes, perState.bytes * Math.max(states, budget)),
+      ),
+      valueBytes: () => heapBytes() - earlierBytes,
       ...(!isChecked && { check: { invariants: false, properties: false, deadlock: false } }),
     },
   );

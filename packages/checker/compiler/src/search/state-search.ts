@@ -43,6 +43,7 @@ export abstract class StateSearch implements StateSink {
   readonly #checkOptions: CheckOptions | undefined;
   readonly #cacheBudget: CacheBudget;
   readonly #keepsStates: boolean;
+  readonly #valueBytes: (() => number) | undefined;
   readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
 
@@ -51,6 +52,7 @@ export abstract class StateSearch implements StateSink {
     tlcRuntime.search = this;
     this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
     this.#keepsStates = options.keepStates === true || model.hasEffects === true;
+    this.#valueBytes = options.valueBytes;
     const keys = stateKeys(this.engine);
     this.seen = new SeenSet(keys.layout);
     this.witnesses =
@@ -120,7 +122,7 @@ export abstract class StateSearch implements StateSink {
   /** Call it between steps. It empties the engine's caches if they are too large, and fails if the stored values are. */
   limitMemory(): SearchFailure | undefined {
     const { seen } = this;
-    const sharedBytes = this.engine.memory?.sharedBytes() ?? 0;
+    const sharedBytes = this.engine.memory?.sharedBytes() ?? this.#valueBytes?.() ?? 0;
     const neededBytes = sharedBytes + 4 * seen.rows * seen.layout.stride;
     if (sharedBytes > 0 && neededBytes > this.maxBytes)
       return outOfMemory({ kind: 'states', bytes: this.maxBytes, neededBytes });

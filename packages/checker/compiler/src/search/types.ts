@@ -127,6 +127,8 @@ export interface EngineExploreOptions extends TimeLimit {
   readonly limit?: number;
   /** The memory limit for the seen set and its values, in bytes. It also scales the caches. The default is half of the machine's memory. */
   readonly memory?: number;
+  /** The size of the values that count toward `memory` if the engine does not memoize. By default none do. */
+  readonly valueBytes?: () => number;
   /** Cancels the search. The result has the counts so far. */
   readonly signal?: StopSignal;
   /** Called several times per second. */
