@@ -3,17 +3,11 @@ import { type HistoryEvent, type Operation, operationsOf } from './history.js';
 import type { Model } from './model.js';
 import { canonical } from './values.js';
 
-/** How a history uses its objects. */
-export interface Accesses {
-  readonly objects: ReadonlySet<string>;
-  /** If results were compared but none could have depended on a write, the cause and the remedy. */
-  readonly doubt?: string;
-}
-
 /** Stands for the object of a history without keys, and for all parts of the state. */
 const everything = '';
 
-export function accessesOf(events: readonly HistoryEvent[], model: Model): Accesses {
+/** If results were compared but none could have depended on a write, the cause and the remedy. */
+export function unobservedWrites(events: readonly HistoryEvent[], model: Model): string | undefined {
   const firstWrites = new Map<string, Operation>();
   const lastReads = new Map<string, Operation>();
   for (const operation of operationsOf(events)) {
@@ -24,26 +18,21 @@ export function accessesOf(events: readonly HistoryEvent[], model: Model): Acces
         lastReads.set(object, operation);
     }
   }
-  const objects = new Set([...firstWrites.keys(), ...lastReads.keys()]);
   const [[write], [read]] = [firstWrites, lastReads];
-  const sharesState = model.parts !== undefined && objects.has(everything);
+  const sharesState = model.parts !== undefined && (firstWrites.has(everything) || lastReads.has(everything));
   const observesWrite = [...lastReads].some(
     ([object, { returned }]) =>
       ((sharesState ? write?.[1] : firstWrites.get(object))?.called ?? Infinity) < returned,
   );
-  if (observesWrite || read === undefined) return { objects };
-  if (write !== undefined) {
-    const doubt = `no object is read after it is written: ${describe(write, 'writes')}, and ${describe(read, 'reads')}. Read after writing, with the same key`;
-    return { objects, doubt };
-  }
+  if (observesWrite || read === undefined) return undefined;
+  if (write !== undefined)
+    return `no object is read after it is written: ${describe(write, 'writes')}, and ${describe(read, 'reads')}. Read after writing, with the same key`;
   const readNames = new Set(events.filter(({ type }) => type === 'ok').map(({ f }) => f));
   const failed = events.find(({ type, f }) => type === 'fail' && !readNames.has(f));
-  if (failed === undefined && model.hasInitialValue === true) return { objects };
-  const doubt =
-    failed === undefined
-      ? 'nothing was written. Record successful writes in the same history'
-      : `every write failed, first${failed.line === undefined ? ` "${failed.f}"` : ` on line ${failed.line}`}. Make some succeed, and record "info" if an outcome is unknown`;
-  return { objects, doubt };
+  if (failed === undefined && model.hasInitialValue === true) return undefined;
+  return failed === undefined
+    ? 'nothing was written. Record successful writes in the same history'
+    : `every write failed, first${failed.line === undefined ? ` "${failed.f}"` : ` on line ${failed.line}`}. Make some succeed, and record "info" if an outcome is unknown`;
 }
 
 function classify(

@@ -1,6 +1,6 @@
 // Checks one history, and lists what a linearization leaves in doubt.
 import { type Remark, remarkOn, type Unchecked } from '@synod/checklist/internal';
-import { type Accesses, accessesOf } from './accesses.js';
+import { unobservedWrites } from './accesses.js';
 import { type Limits, type Linearizable, searchHistory, type Verdict } from './check.js';
 import type { HistoryEvent } from './history.js';
 import type { Model } from './model.js';
@@ -12,8 +12,6 @@ export interface Examined {
   readonly unchecked: readonly Unchecked[];
   /** Why the history examined nothing. That is a doubt only if no other history of the command examined something. */
   readonly emptiness?: Unchecked | undefined;
-  /** Set if the history is linearizable. */
-  readonly accesses?: Accesses | undefined;
 }
 
 const remark = (name: string, key: Remark, reason?: string): Unchecked =>
@@ -41,8 +39,8 @@ export function examineHistory(
     unchecked.push(
       remark(`the results for which the ${model.name} model returned ${suspects.join(' or ')}`, 'null-state'),
     );
-  const accesses = accessesOf(events, observed?.model ?? model);
-  return { verdict, unchecked, accesses, emptiness: emptinessOf(name, verdict, accesses) };
+  const unobserved = unobservedWrites(events, observed?.model ?? model);
+  return { verdict, unchecked, emptiness: emptinessOf(name, verdict, unobserved) };
 }
 
 const mutatedMessage = '"step" changes its state in place, so any verdict may be wrong; return a copy';
@@ -61,7 +59,7 @@ function uncomparedResults(name: string, { results }: Linearizable, model: Model
 function emptinessOf(
   name: string,
   { operations, unknown, results }: Linearizable,
-  { doubt }: Accesses,
+  doubt: string | undefined,
 ): Unchecked | undefined {
   const history = { kind: 'history', name } as const;
   if (operations === unknown) return remarkOn(history, 'no-responses');

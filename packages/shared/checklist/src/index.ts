@@ -10,6 +10,5 @@ export * from './checklist.js';
 export * from './doubts.js';
 export * from './evidence.js';
 export * from './remarks.js';
-export { type FileSpan, findSeparateFiles } from './separate-files.js';
 export * from './text.js';
 export * from './warnings.js';

@@ -19,8 +19,6 @@ export const warnings = {
   /** A [file is left out](ci-details.md#files-that-are-left-out) that need not be an input, or a file beside a followed log may continue it. */
   'unread-files':
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
-  /** Files that hold different processes and overlap in time were checked as separate runs. If they are one run, pass `--together`. */
-  'separate-files': 'they overlap in time, but were checked as separate runs',
   /** The vector clocks never order the events of two different processes. */
   'unordered-processes': 'the clocks do not order the events of different processes',
   /** The [range of a parameter](events-and-values.md#what-is-listed) may be a guard or a bound of the model, and only its own values are sent. */

@@ -5,6 +5,8 @@ import { exactKey } from '../values.js';
 /** An event with all the fields that the file gives it. */
 export interface ParsedEvent extends HistoryEvent {
   readonly fields: Readonly<Record<string, unknown>>;
+  /** The index of its file, among several. */
+  readonly source?: number;
 }
 
 /**

@@ -2,7 +2,7 @@ import { decode, hasInvalidBytes, invalidBytesMessage, requireValid } from '@syn
 import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
 import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
 import { type ParsedEvent, parseEvent, withKeys } from './events.js';
-import { orderByTime, timeRangeOf } from './timestamps.js';
+import { orderByTime, timeRangeOf, withoutTieOrder } from './timestamps.js';
 import { assertResultsAreRead, findUnusedFields, type UnusedField } from './unused-fields.js';
 
 export interface ReadOptions {
@@ -62,7 +62,42 @@ export function readHistory(text: string, options: ReadOptions = {}): HistoryTex
   };
 }
 
-function withoutFields({ fields: _, ...event }: ParsedEvent): HistoryEvent {
+/**
+ * Merges the files of one run by their timestamps. `sources` has the index of each event's text. `overlapping` returns
+ * the history in which equal timestamps imply no order, not even within a process.
+ *
+ * @param texts histories with usable timestamps, in the order of their first ones
+ * @throws HistoryError `unbalanced` if a process is in two files at the same time
+ */
+export function mergeHistories(
+  texts: readonly string[],
+  { independent }: ReadOptions,
+): HistoryText & {
+  readonly sources: readonly number[];
+  readonly overlapping: () => readonly HistoryEvent[];
+} {
+  const files = texts.map((text) => parseAnyFormat(normalize(text)));
+  const { events: keyed, isIndependent } = withKeys(
+    files.flatMap(({ events }, source) => events.map((event) => ({ ...event, source }))),
+    independent,
+  );
+  const { sorted = [], unusable } = orderByTime(
+    keyed.filter(({ process }) => process !== 'nemesis'),
+    false,
+  );
+  if (unusable !== undefined)
+    throw new HistoryError('unbalanced', `process ${unusable.process} is in two files at the same time`);
+  return {
+    events: sorted.map(withoutFields),
+    sources: sorted.map(({ source = 0 }) => source),
+    overlapping: () => withoutTieOrder(sorted).map(withoutFields),
+    format: files[0]?.format ?? 'json',
+    isIndependent,
+    otherLines: files.reduce((sum, { otherLines = 0 }) => sum + otherLines, 0),
+  };
+}
+
+function withoutFields({ fields: _, source: _source, ...event }: ParsedEvent): HistoryEvent {
   return event;
 }
 

@@ -40,18 +40,20 @@ export class FileSpan {
 /** Whether the order in this header lets the file be joined with others. */
 export const isJoinable = ({ order, byTime }: TraceHeader): boolean => order !== 'total' || byTime === true;
 
+type Span = Omit<FileSpan, 'add'>;
+
 /** The groups of files that hold different processes, and overlap in time or share clocks. */
-export function possibleRuns(spans: readonly FileSpan[]): readonly (readonly FileSpan[])[] {
+export function possibleRuns<S extends Span>(spans: readonly S[]): readonly (readonly S[])[] {
   const foreign = new Set(spans.flatMap(({ named, writers }) => [...named.difference(writers)]));
   // A process that hears of no other shares no clock, but that is what a split brain looks like.
-  const isPart = ({ hasClocks: isClocked, writers, named }: FileSpan): boolean =>
+  const isPart = ({ hasClocks: isClocked, writers, named }: S): boolean =>
     !isClocked || writers.size === 1 || !named.isDisjointFrom(foreign);
   const parts = spans.filter((span) => span.writers.size > 0 && span.start <= span.end && isPart(span));
   return [...Map.groupBy(parts, ({ key }) => key).values()].flatMap((group) => runsAmong(group, 1));
 }
 
 /** Independent runs use the same process names again. Only their times and directories can tell them apart. */
-function runsAmong(spans: readonly FileSpan[], depth: number): readonly (readonly FileSpan[])[] {
+function runsAmong<S extends Span>(spans: readonly S[], depth: number): readonly (readonly S[])[] {
   return overlapping(spans).flatMap((group) => {
     const byWriter = Map.groupBy(
       group.flatMap((span) => Array.from(span.writers, (writer) => ({ writer, span }))),
@@ -60,7 +62,7 @@ function runsAmong(spans: readonly FileSpan[], depth: number): readonly (readonl
     // The files of a restarted process follow each other.
     if (byWriter.values().every((own) => overlapping(own.map(({ span }) => span)).length === 0))
       return [group];
-    const directories = ({ file }: FileSpan): readonly string[] => file.split(/[/\\]/).slice(0, -1);
+    const directories = ({ file }: S): readonly string[] => file.split(/[/\\]/).slice(0, -1);
     if (group.every((span) => directories(span).length < depth)) return [];
     const byDirectory = Map.groupBy(group, (span) => directories(span).slice(0, depth).join('/'));
     return [...byDirectory.values()].flatMap((files) => runsAmong(files, depth + 1));
@@ -68,8 +70,8 @@ function runsAmong(spans: readonly FileSpan[], depth: number): readonly (readonl
 }
 
 /** The chains of two or more spans that overlap. Equal timestamps imply no order. */
-function overlapping(spans: readonly FileSpan[]): readonly (readonly FileSpan[])[] {
-  const chains: FileSpan[][] = [];
+function overlapping<S extends Span>(spans: readonly S[]): readonly (readonly S[])[] {
+  const chains: S[][] = [];
   let end = -Infinity;
   for (const span of spans.toSorted((a, b) => a.start - b.start || 0)) {
     if (chains.length === 0 || span.start > end) chains.push([]);

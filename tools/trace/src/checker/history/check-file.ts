@@ -1,21 +1,13 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { type RemarkOptions } from '@synod/checklist/internal';
-import {
-  HistoryError,
-  type HistoryEvent,
-  type HistoryText,
-  type Model,
-  modelFor,
-  readHistory,
-  type Verdict,
-} from '@synod/linearizable';
+import { type HistoryEvent, type HistoryText, type Model, modelFor, type Verdict } from '@synod/linearizable';
 import { type Examined, examineHistory, modelNamed, searchHistory } from '@synod/linearizable/internal';
 import { InputError } from '@synod/tla';
-import { isStackOverflow } from '@synod/tla/internal';
-import { readInputText } from '@synod/tla/node/internal';
+import { type HistoryFile, inFile, readFiles } from './read-files.js';
 
-/** The result of checking one history file. */
+/** The result of checking one history. */
 export interface HistoryResult extends Omit<Examined, 'verdict'> {
+  /** Its files, or the one with the operation that cannot be linearized. */
   readonly file: string;
   readonly history: HistoryText;
   readonly model: string;
@@ -31,41 +23,45 @@ export interface HistoryResult extends Omit<Examined, 'verdict'> {
   readonly lacksKey: boolean;
 }
 
-/**
- * Reads a history and checks it for linearizability.
- *
- * @throws InputError if the file cannot be read or the history is invalid
- */
-export async function checkHistoryFile(
-  file: string,
+/** Checks the history in one file, or in the files of one run. An input error is returned, so that others are still checked. */
+export async function checkHistory(
+  files: readonly HistoryFile[],
   customModel: Model | undefined,
   options: HistoryOptions,
-): Promise<HistoryResult> {
-  const text = await readInputText(file);
+): Promise<HistoryResult | InputError> {
+  const name = files.map(({ file }) => file).join(', ');
   try {
-    const history = readHistory(text, { independent: options.independent });
-    const byLines = checkEvents(file, history.events, customModel, options);
-    const byTime = history.eventsByTime && checkEvents(file, history.eventsByTime, customModel, options);
-    const verdict = byTime === undefined ? byLines.verdict : combine(byLines.verdict, byTime.verdict);
-    const { accesses, emptiness } = byTime ?? byLines;
+    const { history, fileOf, overlapping } = await readFiles(files, options);
+    const check = (events: readonly HistoryEvent[]): ReturnType<typeof checkEvents> =>
+      inFile(name, () => checkEvents(name, events, customModel, options));
+    const byLines = check(history.events);
+    const byTime = history.eventsByTime && check(history.eventsByTime);
+    // A merge has to order the clients that complete one operation and invoke the next at the same time.
+    const isTied =
+      byLines.verdict.type === 'not-linearizable' &&
+      overlapping !== undefined &&
+      check(overlapping()).verdict.type !== 'not-linearizable';
+    const verdict = isTied ? tied : combine(byLines.verdict, (byTime ?? byLines).verdict);
     return {
-      file,
+      file: verdict.type === 'not-linearizable' ? fileOf(verdict.operation.called) : name,
       history,
       model: byLines.model,
       verdict,
       unchecked: [...byLines.unchecked, ...(byTime?.unchecked ?? [])],
-      ...(verdict.type === 'linearizable' && { accesses, emptiness }),
+      ...(verdict.type === 'linearizable' && { emptiness: (byTime ?? byLines).emptiness }),
       lacksKey: customModel !== undefined && customModel.key === undefined,
     };
   } catch (error) {
-    if (isStackOverflow(error)) {
-      throw new InputError('syntax', 'values are nested too deeply', { file }, { cause: error });
-    }
-    if (!(error instanceof HistoryError)) throw error;
-    const { line } = error;
-    throw new InputError(error.code, error.message, { file, line }, { cause: error });
+    if (error instanceof InputError) return error;
+    throw error;
   }
 }
+
+const tied = {
+  type: 'unknown',
+  reason: 'doubt',
+  message: 'the result depends on the order of events with equal timestamps; record finer ones',
+} as const;
 
 const inspector = {
   describe: (state: unknown): string => inspect(state, { depth: null, maxArrayLength: null }),
@@ -136,6 +132,9 @@ export interface HistoryOptions extends RemarkOptions {
   readonly initial?: string;
   /** Treat values as `[key, value]` pairs and check each key separately, as in `jepsen.independent`. */
   readonly independent?: boolean;
+  /** Whether the files are one run, or each is its own. Without either, files that may be one run are checked both ways. */
+  readonly together?: boolean;
+  readonly separately?: boolean;
   readonly timeout?: number;
   readonly maxConfigurations?: number;
   /** The SVG file to which the counterexample is drawn. */

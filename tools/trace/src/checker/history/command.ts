@@ -8,6 +8,8 @@ Check histories of concurrent client operations for linearizability. A history i
 --object <name>           object type: register, store, lock, mutex, queue, unordered-queue, set, or a .js file with a custom model (default: inferred from the operation names)
 --initial <value>         initial value of the register, or of each key
 --independent             treat values as [key value] pairs, and check each key separately
+--together                treat the files as one run, and merge them by their timestamps
+--separately              treat each file as a run of its own, even if the files may be one run
 --picture <file>          write a diagram of the counterexample to this SVG file
 --timeout <seconds>       stop after this many seconds (default: 60)
 --max-configurations <n>  stop when the search must store more than n search states (default: 1000000)

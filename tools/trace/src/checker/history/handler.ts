@@ -1,14 +1,18 @@
+import { statSync } from 'node:fs';
 import { Checklist, type Conclusion, settle, uncheckedLines } from '@synod/checklist/internal';
 import { noColours } from '@synod/conformance/text';
-import { drawSvg, type Model } from '@synod/linearizable';
+import { drawSvg } from '@synod/linearizable';
 import { formatError, InputError } from '@synod/tla';
+import { readInputText } from '@synod/tla/node/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import { publishResult, verdictCase } from '../reports/publish.js';
-import { checkHistoryFile, type HistoryOptions, type HistoryResult } from './check-file.js';
+import { checkHistory, type HistoryOptions, type HistoryResult } from './check-file.js';
 import { loadCustomModel } from './custom-model.js';
+import { findConflicts, type Part, partOf } from './one-run.js';
+import type { HistoryFile } from './read-files.js';
 import { formatResult, resultToJson, verdictName } from './report.js';
 import { Suite } from './suite.js';
 
@@ -23,39 +27,43 @@ interface CheckedFile {
 
 /** `synod history FILE...`: checks histories for linearizability. */
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<Conclusion> {
-  const { json = false, picture, color } = options;
-  if (picture !== undefined && files.length > 1) {
-    throw new InputError('options', '--picture requires exactly one history file');
-  }
+  const { json = false, picture, color, together = false, separately = false } = options;
+  if (together && separately)
+    throw new InputError('options', '--together and --separately exclude each other');
+  const runs = together ? [files] : files.map((file) => [file]);
+  if (picture !== undefined && runs.length > 1)
+    throw new InputError('options', '--picture requires exactly one history file, or --together');
   const customModel = await loadCustomModel(options.object);
-  const checked: CheckedFile[] = [];
+  let checked: CheckedFile[] = [];
   const suite = new Suite();
+  const parts: Part[] = [];
   let pictured: HistoryResult | undefined;
-  for (const file of files) {
-    const result =
-      files.length === 1
-        ? await checkHistoryFile(file, customModel, options)
-        : await tryCheckFile(file, customModel, options);
-    suite.add(file, result);
+  for (const run of runs) {
+    const sources = await Promise.all(run.map(keptIfStream));
+    const result = await checkHistory(sources, customModel, options);
+    if (result instanceof InputError && runs.length === 1) throw result;
+    const name = run.join(', ');
+    suite.add(name, result);
+    checked.push(describe(name, result));
     if (result instanceof InputError) {
       console.error(`synod: ${formatError(result)}`);
-      checked.push({
-        file,
-        fields: { reason: result.message },
-        text: formatError(result),
-        line: result.place.line,
-      });
-    } else {
-      const line = result.verdict.type === 'not-linearizable' ? result.verdict.operation.line : undefined;
-      checked.push({
-        file,
-        fields: resultToJson(result),
-        text: formatResult(result, noColours),
-        line,
-      });
-      if (!json) console.log(formatResult(result, colours(color)));
-      if (picture !== undefined) pictured = result;
+      continue;
     }
+    if (!json) console.log(formatResult(result, colours(color)));
+    if (picture !== undefined) pictured = result;
+    if (runs.length > 1 && !separately)
+      parts.push(...sources.flatMap((source) => partOf(source, result) ?? []));
+  }
+  for (const conflict of await findConflicts(parts, customModel, options)) {
+    const { reason } = conflict;
+    const file = conflict.files.join(', ');
+    const text = `${file}: inconclusive: ${reason}\n${describe(file, conflict.together).text}`;
+    suite.add(file, new Error(reason));
+    checked = [
+      ...checked.filter((own) => !conflict.files.includes(own.file)),
+      { file, fields: { reason }, text },
+    ];
+    if (!json) console.log(text);
   }
   const checklist = new Checklist();
   const results: object[] = [];
@@ -93,18 +101,19 @@ function junitCase({
   });
 }
 
-/** Returns input errors instead of throwing them, so that the remaining files are still checked. */
-async function tryCheckFile(
-  file: string,
-  customModel: Model | undefined,
-  options: HistoryOptions,
-): Promise<HistoryResult | InputError> {
-  try {
-    return await checkHistoryFile(file, customModel, options);
-  } catch (error) {
-    if (error instanceof InputError) return error;
-    throw error;
-  }
+function describe(file: string, result: HistoryResult | InputError): CheckedFile {
+  if (result instanceof InputError)
+    return { file, fields: { reason: result.message }, text: formatError(result), line: result.place.line };
+  const isInFile = result.verdict.type === 'not-linearizable' && result.file === file;
+  const line = isInFile ? result.verdict.operation.line : undefined;
+  return { file, fields: resultToJson(result), text: formatResult(result, noColours), line };
+}
+
+/** A joint reading needs the text again. */
+async function keptIfStream(file: string): Promise<HistoryFile> {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  const isStream = file === '-' || stats?.isFIFO() === true;
+  return { file, text: isStream ? await readInputText(file) : undefined };
 }
 
 async function writePicture(result: HistoryResult | undefined, picture: string | undefined): Promise<void> {

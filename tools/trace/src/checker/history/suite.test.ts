@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryDir } from '@synod/testing';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { exitCodeOf } from '../../terminal/conclusion.js';
 import type { HistoryOptions } from './check-file.js';
 import { historyCommand } from './handler.js';
@@ -62,18 +62,62 @@ const [outer, inner] = [
   [3, 4, 5, 6],
 ];
 
-it('lists the files of concurrent clients, and the remedy finds the stale read', async () => {
-  const clients = [client(1, outer), client(2, inner)];
-  expect(await check(clients)).toBe('2 separate-files');
-  expect(await check(clients, { deny: [] })).toBe('0 separate-files');
-  expect(await check([client(1, outer.map(String)), client(2, inner.map(String))])).toBe('2 separate-files');
-  expect(await check([clients.flat().toSorted((a, b) => Number(a.time) - Number(b.time))])).toBe('1');
+describe('the files of concurrent clients', () => {
+  const stale = [client(1, outer), client(2, inner)];
+  const at = (process: number, events: readonly object[], times: readonly number[]) =>
+    events.map((event, i) => ({ ...event, process, time: times[i] }));
+  const reading = (value: number) => at(1, [...write(1), ...read(value)], outer);
+
+  it.each([
+    ['a stale read', stale, ['2', '1', '0']],
+    [
+      'a stale read, with times as text',
+      [client(1, outer.map(String)), client(2, inner.map(String))],
+      ['2', '1', '0'],
+    ],
+    ['a read of the other client', [reading(2), client(2, inner)], ['2', '0', '1']],
+    ['a read that nobody wrote', [reading(9), client(2, inner)], ['1', '1', '1']],
+    ['overlapping operations', [client(1, [1, 4, 7, 8]), client(2, [2, 3, 3, 3])], ['0', '0', '0']],
+    ['equal times', [client(1, [1, 3, 7, 8]), client(2, [3, 3, 3, 3])], ['0', '0', '0']],
+    [
+      'a restarted client',
+      [client(1, [1, 2, 3, 4]), client(1, [5, 6, 9, 10]), client(2, [4, 4, 7, 8])],
+      ['2', '1', '0'],
+    ],
+    ['times that are too coarse', [client(1, [3, 3, 3, 3]), client(2, [3, 3, 3, 3])], ['2', '2', '0']],
+  ])('with %s', async (_, files, [unsaid, together, separately]) => {
+    expect(await check(files)).toBe(unsaid);
+    expect(await check(files.toReversed())).toBe(unsaid);
+    expect(await check(files, { together: true })).toBe(together);
+    expect(await check(files, { separately: true })).toBe(separately);
+  });
+
+  it('show the conflict in the file that has it, and ask', async () => {
+    await check(stale);
+    const text = /may be one run.*--together.*--separately\n.*0\.ndjson:3: not linearizable/s;
+    expect(console.log).toHaveBeenCalledWith(expect.stringMatching(text));
+  });
+
+  it('are compared beside the file of another kind of object', async () => {
+    const queue = ['enqueue', 'dequeue'].flatMap((f) =>
+      ['invoke', 'ok'].map((type) => ({ type, f, value: 1 })),
+    );
+    expect(await check([...stale, at(3, queue, outer)])).toBe('2');
+    expect(await check([client(1, outer), at(3, queue, inner)])).toBe('0');
+  });
+
+  it.each([
+    ['timestamps', client(2, []), /needs a "time"/],
+    ['their own processes', client(1, inner), /process 1 is in two files/],
+  ])('need %s to be merged', async (_, other, message) => {
+    await expect(check([client(1, outer), other], { together: true })).rejects.toThrow(message);
+  });
 });
 
 it.each([
   ['the same process', client(1, inner)],
   ['another key', client(2, inner, 'other')],
-  ['a later time', client(2, [8, 9, 10, 11])],
+  ['a later time', client(2, [9, 10, 11, 12])],
   ['no time', client(2, [])],
 ])('a file with %s is a history of its own', async (_, other) => {
   expect(await check([client(1, outer), other])).toBe('0');

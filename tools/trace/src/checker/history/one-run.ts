@@ -1,0 +1,63 @@
+// A stale read passes if each client has its own file. So the files that may be one run are checked as one too.
+import type { Model } from '@synod/linearizable';
+import { formatError, InputError } from '@synod/tla';
+import { checkHistory, type HistoryOptions, type HistoryResult } from './check-file.js';
+import type { HistoryFile } from './read-files.js';
+
+/** What is kept of a file that was checked on its own. */
+export interface Part extends HistoryFile {
+  readonly model: string;
+  readonly outcome: Outcome;
+  readonly writers: Set<string>;
+  readonly start: number;
+  readonly end: number;
+}
+
+type Outcome = 'linearizable' | 'not linearizable' | 'inconclusive';
+
+/** Files whose verdict depends on whether they are one run. */
+export interface Conflict {
+  readonly files: readonly string[];
+  readonly reason: string;
+  readonly together: HistoryResult | InputError;
+}
+
+function outcomeOf(result: HistoryResult | InputError): Outcome {
+  const type = result instanceof InputError ? undefined : result.verdict.type;
+  return type === 'linearizable' ? type : type === 'not-linearizable' ? 'not linearizable' : 'inconclusive';
+}
+
+/** Undefined if the file has no usable timestamps, which a joint reading needs. */
+export function partOf(source: HistoryFile, result: HistoryResult): Part | undefined {
+  const { events, timeRange } = result.history;
+  const writers = new Set(events.flatMap(({ process }) => (process === 'nemesis' ? [] : String(process))));
+  return timeRange && { ...source, ...timeRange, writers, model: result.model, outcome: outcomeOf(result) };
+}
+
+export async function findConflicts(
+  parts: readonly Part[],
+  customModel: Model | undefined,
+  options: HistoryOptions,
+): Promise<readonly Conflict[]> {
+  if (parts.length < 2) return [];
+  const { possibleRuns } = await import('@synod/trace-validation/internal');
+  const spans = parts.map((part) => ({ ...part, key: '', named: new Set<string>(), hasClocks: false }));
+  const runs: (readonly Part[])[] = [...possibleRuns(spans)];
+  const conflicts: Conflict[] = [];
+  for (const run of runs) {
+    const together = await checkHistory(run, customModel, options);
+    const byModel = [...Map.groupBy(run, ({ model }) => model).values()];
+    // A queue and a register are no one object. But a client that only reads does not show which model is its own.
+    if (together instanceof InputError && byModel.length > 1) {
+      runs.push(...byModel.filter(({ length }) => length > 1));
+      continue;
+    }
+    const outcomes = new Set(run.map(({ outcome }) => outcome));
+    const apart = (['not linearizable', 'inconclusive'] as const).find((outcome) => outcomes.has(outcome));
+    if (outcomeOf(together) === (apart ?? 'linearizable')) continue;
+    const cause = together instanceof InputError ? ` (${formatError(together)})` : '';
+    const reason = `these files may be one run. Separately, they are ${apart ?? 'linearizable'}. Together, they are ${outcomeOf(together)}${cause}. Pass --together if they are one run, or else --separately`;
+    conflicts.push({ files: run.map(({ file }) => file), reason, together });
+  }
+  return conflicts;
+}
