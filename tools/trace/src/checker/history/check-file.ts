@@ -3,7 +3,7 @@ import { type RemarkOptions } from '@synod/checklist/internal';
 import { type HistoryEvent, type HistoryText, type Model, modelFor, type Verdict } from '@synod/linearizable';
 import { type Examined, examineHistory, modelNamed, searchHistory } from '@synod/linearizable/internal';
 import { InputError } from '@synod/tla';
-import { type HistoryFile, inFile, readFiles } from './read-files.js';
+import { type HistoryFile, inFile, nameOf, readFiles } from './read-files.js';
 
 /** The result of checking one history. */
 export interface HistoryResult extends Omit<Examined, 'verdict'> {
@@ -29,7 +29,7 @@ export async function checkHistory(
   customModel: Model | undefined,
   options: HistoryOptions,
 ): Promise<HistoryResult | InputError> {
-  const name = files.map(({ file }) => file).join(', ');
+  const name = nameOf(files.map(({ file }) => file));
   try {
     const { history, fileOf, overlapping } = await readFiles(files, options);
     const check = (events: readonly HistoryEvent[]): ReturnType<typeof checkEvents> =>

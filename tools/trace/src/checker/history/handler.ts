@@ -12,7 +12,7 @@ import { publishResult, verdictCase } from '../reports/publish.js';
 import { checkHistory, type HistoryOptions, type HistoryResult } from './check-file.js';
 import { loadCustomModel } from './custom-model.js';
 import { findConflicts, type Part, partOf } from './one-run.js';
-import type { HistoryFile } from './read-files.js';
+import { type HistoryFile, nameOf } from './read-files.js';
 import { formatResult, resultToJson, verdictName } from './report.js';
 import { Suite } from './suite.js';
 
@@ -42,7 +42,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     const sources = await Promise.all(run.map(keptIfStream));
     const result = await checkHistory(sources, customModel, options);
     if (result instanceof InputError && runs.length === 1) throw result;
-    const name = run.join(', ');
+    const name = nameOf(run);
     suite.add(name, result);
     checked.push(describe(name, result));
     if (result instanceof InputError) {
@@ -56,7 +56,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   }
   for (const conflict of await findConflicts(parts, customModel, options)) {
     const { reason } = conflict;
-    const file = conflict.files.join(', ');
+    const file = nameOf(conflict.files);
     const text = `${file}: inconclusive: ${reason}\n${describe(file, conflict.together).text}`;
     suite.add(file, new Error(reason));
     checked = [

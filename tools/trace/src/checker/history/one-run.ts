@@ -34,6 +34,9 @@ export function partOf(source: HistoryFile, result: HistoryResult): Part | undef
   return timeRange && { ...source, ...timeRange, writers, model: result.model, outcome: outcomeOf(result) };
 }
 
+/** Many independent runs that overlap are one history with a huge search, whose states also grow with their number. */
+const sharedConfigurations = 25_000_000;
+
 export async function findConflicts(
   parts: readonly Part[],
   customModel: Model | undefined,
@@ -45,7 +48,9 @@ export async function findConflicts(
   const runs: (readonly Part[])[] = [...possibleRuns(spans)];
   const conflicts: Conflict[] = [];
   for (const run of runs) {
-    const together = await checkHistory(run, customModel, options);
+    const { maxConfigurations = Math.min(1_000_000, Math.ceil(sharedConfigurations / run.length ** 2)) } =
+      options;
+    const together = await checkHistory(run, customModel, { ...options, maxConfigurations });
     const byModel = [...Map.groupBy(run, ({ model }) => model).values()];
     // A queue and a register are no one object. But a client that only reads does not show which model is its own.
     if (together instanceof InputError && byModel.length > 1) {

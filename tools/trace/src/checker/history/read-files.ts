@@ -50,6 +50,11 @@ export async function readFiles(
   };
 }
 
+/** What reports call the history in these files. */
+export function nameOf(files: readonly string[]): string {
+  return files.length > 5 ? `${files.slice(0, 3).join(', ')} and ${files.length - 3} more` : files.join(', ');
+}
+
 /** Gives an error about a history the place that the command reports. */
 export function inFile<Result>(file: string | undefined, work: () => Result): Result {
   try {
