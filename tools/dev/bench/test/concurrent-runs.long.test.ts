@@ -82,7 +82,7 @@ describe.each(['Channels', 'MessageBag'] as const)('causal broadcasts in %s', (m
   it('conform', async () => {
     expect(await reportOf(broadcasts(module, 'causal'), 400, plain)).toMatchObject({
       verdict: 'conforms',
-      unchecked: [],
+      unchecked: [{ name: 'the order of concurrent events', status: 'waived' }],
     });
   });
 

@@ -10,7 +10,7 @@ export type Logs = ReadonlyMap<string, EventList>;
 /** A process, or null for the pass that interleaves them all, in which critical sections can overlap. */
 export type Observer = string | null;
 
-/** An order in legs: each follows the pass of a process up to one of its events. The last one goes to the end. */
+/** An order in legs, each up to an event of one process. The remaining events follow them. */
 export type Detour = readonly { readonly process: string; readonly seq: number }[];
 
 export type Route = Observer | Detour;
@@ -19,13 +19,41 @@ export const observerOf = (route: Route): Observer => (typeof route === 'string'
 
 export function* eventsOf(logs: Logs, route: Route): Generator<TraceEvent, undefined> {
   if (route === null || typeof route === 'string') return yield* passOf(logs, route);
-  const cut = new Map(Array.from(logs.keys(), (process) => [process, 0]));
+  const cut = new Map<string, number>();
   for (const { process, seq } of route)
-    for (const event of passOf(logs, process, [...cut.values()])) {
+    for (const event of legOf(logs, process, cut)) {
       yield event;
-      cut.set(event.process ?? '', (event.seq ?? 0) + 1);
       if (event.process === process && event.seq === seq) break;
     }
+  const taken = Array.from(logs.keys(), (process) => cut.get(process) ?? 0);
+  yield* passOf(logs, null, taken);
+}
+
+/**
+ * The events of a process, each after the rest of its causal past. Unlike a pass, it looks at no unrelated process, and
+ * assumes that the clocks have no cycle.
+ *
+ * @param cut the number of events that each process has taken. It includes each event that is yielded
+ */
+export function* legOf(logs: Logs, process: string, cut: Map<string, number>): Generator<TraceEvent> {
+  const nextOf = (name: string): TraceEvent | undefined => {
+    const [log, index] = [logs.get(name) ?? [], cut.get(name) ?? 0];
+    return index < log.length ? log.at(index) : undefined;
+  };
+  const causeOf = ({ process: own, clock }: TraceEvent): TraceEvent | undefined => {
+    for (const [name, count] of clock ?? []) {
+      const other = name === own ? undefined : nextOf(name);
+      if (other !== undefined && ownTime(other) <= count) return other;
+    }
+    return undefined;
+  };
+  const firsts = cut.size === 0 ? Array.from(logs.keys(), nextOf) : [];
+  const origin = firsts.find((event) => event !== undefined && ownTime(event) === 0);
+  for (let event = origin ?? nextOf(process); event !== undefined; event = nextOf(process)) {
+    for (let cause = causeOf(event); cause !== undefined; cause = causeOf(event)) event = cause;
+    cut.set(event.process ?? '', (event.seq ?? 0) + 1);
+    yield event;
+  }
 }
 
 interface Cursor {
