@@ -38,9 +38,9 @@ export async function validateBothWays(
   const isOwn = ({ path }: ClassifiedInput): boolean => own.has(path);
   if (together === true || separately === true || all.filter(mayBePart).length < 2)
     return validateInputs(all.filter(isOwn), context);
-  // A pipe that may be read twice stays in memory.
+  // A pipe that may be read twice stays in memory, until the caller closes it.
   const inputs = all.map((input) =>
-    input.canReopen || !mayBePart(input) ? input : { ...input, chunks: input.peek },
+    input.canReopen || !mayBePart(input) ? input : { ...input, chunks: input.peek, close() {} },
   );
   const spans = new Map<string, FileSpan>();
   const onRead: EngineContext['onRead'] = ([file = ''], { header, events }) => {
@@ -139,14 +139,15 @@ function worstOf(reports: readonly TraceReport[]): TraceReport {
   return failed ?? reports.find(({ verdict }) => verdict !== 'conforms') ?? (reports[0] as TraceReport);
 }
 
+function outcome(report: TraceReport): string {
+  if (report.verdict === 'conforms') return 'they conform';
+  const cause = (headline(report) ?? report.reason ?? '').replace(/\.$/, '');
+  return `they ${report.verdict === 'diverges' ? 'diverge' : 'are inconclusive'} (${cause})`;
+}
+
 function conflict(apart: TraceReport, together: TraceReport, run: Inputs): TraceReport {
   const files = run.map(({ path }) => path);
   const { spec, against, cfg, engine, order, events, seconds } = together;
-  const outcome = (report: TraceReport): string => {
-    if (report.verdict === 'conforms') return 'they conform';
-    const cause = (headline(report) ?? report.reason ?? '').replace(/\.$/, '');
-    return `they ${report.verdict === 'diverges' ? 'diverge' : 'are inconclusive'} (${cause})`;
-  };
   const reason = `these files may be one run. Separately, ${outcome(apart)}. Together, ${outcome(together)}. Pass --together if they are one run, --per-directory if each directory is, or else --separately.`;
   const known = { files, spec, against, ...(cfg && { cfg }), engine, order, events, seconds };
   return concludeTrace({ ...known, matched: 0, warnings: [], verdict: 'could not tell', reason });

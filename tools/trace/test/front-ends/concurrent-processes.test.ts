@@ -51,8 +51,17 @@ it.each([
   ])
     expect((await synod([...args, ...flags], { cwd })).status, args[0]).toBe(status);
   const opened = await openSpecification({ spec: join(cwd, 'Chair.tla') });
-  const cover = () =>
-    expect(names.map((name) => join(cwd, name))).toCover(opened, { actions: 100, separately });
-  if (status === 0) cover();
-  else expect(cover).toThrow(status === 2 ? 'separately: true' : 'does not allow Claim');
+  const paths = names.map((name) => join(cwd, name));
+  const cover = Promise.try(() => expect(paths).toCover(opened, { actions: 100, separately }));
+  const messages = [/^$/, /does not allow Claim/, /separately: true/];
+  expect(await cover.then(() => '', String)).toMatch(messages[status] as RegExp);
+});
+
+it.each([
+  [split(0, 10), 2, '--separately'],
+  [split(0, 1, 8, 10), 0, ''],
+])('reads a pipe both ways %#', async ({ 'a.ndjson': input, ...files }, status, advice) => {
+  const cwd = writeFiles({ ...model, ...files });
+  const run = await synod(['check', '-', 'b.ndjson', '--spec', 'Chair.tla'], { cwd, input });
+  expect(run).toMatchObject({ status, stderr: expect.stringContaining(advice) });
 });

@@ -175,9 +175,8 @@ it.each([
   expect(exitCodes[(await validateTraces([file], { spec, map, allow })).verdict]).toBe(status);
   const trace = await readMappedLog(readMapping(mapping, map), { file, chunks: [log] });
   const model = await openSpecification({ spec });
-  const match = () => expect(trace).toConformTo(model, { allow });
-  if (status === 0) match();
-  else expect(match).toThrow('coarse-times');
+  const match = Promise.try(() => expect(trace).toConformTo(model, { allow }));
+  expect(await match.then(() => '', String)).toMatch(status === 0 ? /^$/ : 'coarse-times');
 });
 
 // A matcher is given its model, so it cannot leave one out.
