@@ -71,7 +71,7 @@ export async function check(
       maxStates,
       allow: ['cannot-fail', 'no-abstract-step', 'initial-states-only'],
     },
-    host: { optionName: (option) => option, aroundSearch: (search) => search(), ignoresTheorems: true },
+    host: { optionName: (option) => option, aroundSearch: (search) => search(), checksOnlyCfg: true },
     processors: 1,
     startTime: performance.now(),
     deadline: undefined,

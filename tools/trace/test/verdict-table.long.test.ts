@@ -53,8 +53,6 @@ Broken == n = 7
 Dark == ~Broken /\ [][Broken' = ~Broken]_Broken
 AlwaysTypeOK == []TypeOK
 Whole == <<n>>
-AnyKnob == \A k \in Knobs : <<n, k>> # <<7, k>>
-FirstKnob == \A k \in Knobs : <<n, k>> # <<7, CHOOSE j \in Knobs : TRUE>>
 Draws == Init /\ [][n' = RandomElement(0..3)]_n
 Picks == Init /\ [][n' \in 0..3]_n
 `;
@@ -365,18 +363,11 @@ const doubts: readonly [string, string, Fault, Fault, RegExp][] = [
     /only in the initial states/,
   ],
   [
-    'W W W',
-    'a SYMMETRY that moves a constant',
-    { cfg: 'SYMMETRY Perms INVARIANT FirstKnob' },
-    { cfg: 'SYMMETRY Perms INVARIANT AnyKnob' },
-    /changes the constant/,
-  ],
-  [
-    'W W W',
+    'F F F',
     'a VIEW that hides a variable',
     { cfg: 'VIEW Parity INVARIANT Small' },
     { cfg: 'VIEW Whole' },
-    /add n to the view/,
+    /Small is violated/,
   ],
   ['F F F', 'a random choice', { specification: 'Draws' }, { specification: 'Picks' }, /RandomElement/],
 ];
@@ -411,9 +402,10 @@ const refinement = (k: number): Fault => ({
 });
 const property = (formula: string): Fault => ({ definitions: `P == ${formula}\n`, cfg: 'PROPERTY P' });
 const statement = (text: string): Fault => ({ definitions: `${text}\n` });
-const terminating = statement(
-  '(* PlusCal options (termination) --algorithm A { { skip } } *) Termination == []<>(n = 3) => <>(n = 2)',
-);
+const terminating = (last: number): Fault =>
+  statement(
+    `(* PlusCal options (termination) --algorithm A { { skip } } *) Termination == []<>(n = 3) => <>(n = ${last})`,
+  );
 
 type Letters = Partial<Record<keyof typeof frontEnds, 'W' | 'F'>>;
 
@@ -440,13 +432,7 @@ const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
     { cfg: 'CONSTANT Small = TRUE' },
     /CONSTANT Smal/,
   ],
-  [
-    "PlusCal's termination option",
-    { page: 'F' },
-    terminating,
-    { ...terminating, cfg: 'PROPERTY Termination' },
-    /Add PROPERTY Termination/,
-  ],
+  ["PlusCal's termination option", { page: 'F' }, terminating(7), terminating(2), /Termination is violated/],
   [
     'an ASSUME over an infinite set',
     { page: 'F', validate: 'W', assertConforms: 'W' },

@@ -49,7 +49,7 @@ const notRun = undecided('the checker did not run it');
  * @param isStopped whether the run has no time left to evaluate the ASSUMEs of instances. It cannot pass then.
  */
 export function listChecks(
-  { source: { modules, root, config }, options: { until, check, alwaysPossible, conditions } }: Request,
+  { source: { modules, root, config }, options: { until, check, alwaysPossible, conditions }, host }: Request,
   assumptions: readonly { readonly name: string }[],
   isStopped: boolean,
 ): Checklist {
@@ -57,7 +57,7 @@ export function listChecks(
     { modules, root: isStopped ? undefined : root, config, assumptions },
     explorePolicy,
   );
-  if (!isStopped && until === undefined && check?.properties !== false)
+  if (!isStopped && until === undefined && check?.properties !== false && host.checksOnlyCfg !== true)
     checklist.addUnchecked(terminationOption(modules, root, config));
   if (alwaysPossible !== undefined) checklist.add({ kind: 'always-possible', name: alwaysPossible.name });
   checklist.add(until === undefined ? stateSpace : { kind: 'reachability', name: until });

@@ -127,7 +127,7 @@ export function compile(request: Request): Job | undefined {
 
 function claimsFor(request: Request, lowered: Lowered): readonly Claim[] {
   const { source, options, host, obstacles } = request;
-  if (options.until !== undefined || options.check?.invariants === false || host.ignoresTheorems === true)
+  if (options.until !== undefined || options.check?.invariants === false || host.checksOnlyCfg === true)
     return [];
   return claimedInvariants(lowered, source.modules, source.config)
     .filter(({ name }) => !isAlreadyViolated(request, 'invariant', name))

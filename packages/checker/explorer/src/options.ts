@@ -144,8 +144,8 @@ export interface Host {
   readonly onDownload?: (text: string) => void;
   /** Whether other runs get the same option `allow`, so that only the caller can tell which allowances are unneeded. */
   readonly sharesAllowances?: boolean;
-  /** Whether to check only what the cfg file lists, as for a model that is faulty on purpose. */
-  readonly ignoresTheorems?: boolean;
+  /** Whether to leave out what the modules ask for: the invariants of theorems, and PlusCal's option `termination`. */
+  readonly checksOnlyCfg?: boolean;
 }
 
 /** The shared kind `boolean` accepts null, which would silently select the default here. */

@@ -42,11 +42,10 @@ export async function checkLoadedModel(
   phases: Phases = runPhases,
   onSnapshot?: (snapshot: Snapshot, canSkip: boolean) => Promise<void>,
 ): Promise<LoadedRun> {
-  const { modules, root, config } = written.source;
-  const request = {
-    ...written,
-    source: { ...written.source, config: withTermination(modules, root, config) },
-  };
+  const { source, host } = written;
+  const config =
+    host.checksOnlyCfg === true ? source.config : withTermination(source.modules, source.root, source.config);
+  const request = { ...written, source: { ...source, config } };
   let run = await searchOnce(request, [], phases, onSnapshot);
   if (run === undefined) return { ...compileTimeoutResult(request), search: undefined };
   while (needsNextSearch(request, run)) {

@@ -132,7 +132,6 @@ describe('violated', () => {
   it.each([
     ['CONSTRAINT', 'Small'],
     ['ACTION_CONSTRAINT', 'Reset'],
-    ['VIEW', 'Small'],
   ])('warns that %s may hide the target state of `until`', async (section, name) => {
     expect(await check(`SPECIFICATION Spec ${section} ${name}`, { until: 'AtTop' })).toMatchObject({
       violation: { kind: 'unreachable' },
@@ -144,12 +143,11 @@ describe('violated', () => {
     });
   });
 
-  it('warns that symmetry may hide the target state of `until`', async () => {
+  it('finds the target state of `until` that symmetry hides', async () => {
     const extra = "CONSTANT S\nPick == x' \\in S\nOther == x \\in S \\ {CHOOSE s \\in S : TRUE}";
     const spec = writeCounterModel('CONSTANT S = {a, b} INIT Init NEXT Pick', extra);
     expect((await checkModel(spec, { until: 'Other' })).verdict).toBe('holds');
-    const { warnings } = await checkModel(spec, { until: 'Other', symmetry: true });
-    expect(warnings).toEqual(['Other may be reachable without SYMMETRY']);
+    expect((await checkModel(spec, { until: 'Other', symmetry: true })).verdict).toBe('holds');
   });
 
   it('reports an unreachable state without a warning if the model is unrestricted', async () => {

@@ -14,7 +14,8 @@ function check(modules: Record<string, string>, cfg: string): Promise<CheckResul
   onTestFinished(() => rmSync(dir, { recursive: true }));
   for (const [name, text] of Object.entries(modules)) writeFileSync(join(dir, `${name}.tla`), text);
   writeFileSync(join(dir, 'M.cfg'), `\\* synod: bundled Voting\n${cfg} CHECK_DEADLOCK FALSE`);
-  return checkModel(join(dir, 'M.tla'));
+  // The theorems of Paxos.tla claim invariants, which a bug may violate first.
+  return checkModel(join(dir, 'M.tla'), { check: { invariants: false } });
 }
 
 describe('a bug in Paxos is explained by the guard of Voting that it breaks', () => {

@@ -48,7 +48,7 @@ export async function refuteLiveness(
     const { result } = await checkLoadedModel({
       source: model,
       options: { maxStates, signal, onPrint: () => {} },
-      host: { optionName: (option) => option, aroundSearch: (search) => search() },
+      host: { optionName: (option) => option, aroundSearch: (search) => search(), checksOnlyCfg: true },
       processors: 1,
       startTime: performance.now(),
       deadline: performance.now() + budgetMs,

@@ -44,7 +44,7 @@ export async function findCounterexample(
     checkLoadedModel({
       source,
       options,
-      host: { ...host, ignoresTheorems: model.onlyProperties !== undefined },
+      host: { ...host, checksOnlyCfg: model.onlyProperties !== undefined },
       processors: 1,
       startTime: performance.now(),
       deadline: undefined,

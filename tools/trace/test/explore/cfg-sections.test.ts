@@ -49,7 +49,8 @@ Fair == WF_x(Next)`;
 
   it('are listed in the summary and on standard error if they cannot be checked', async () => {
     const endless = `${definitions}\nMore == x' = x + 1\nOne == 1`;
-    const cfg = 'INIT Init NEXT More VIEW One CHECK_DEADLOCK FALSE PROPERTY Low Ends';
+    const cfg =
+      'INIT Init NEXT More VIEW One CHECK_DEADLOCK FALSE PROPERTY Low Ends\n\\* synod: allow hidden-variable';
     const { status, stdout, stderr } = await explore(`${counterSpec}\n${endless}`, cfg);
     expect(status).toBe(2);
     expect(stdout).toMatch(/^not checked: property Ends: VIEW merges states/m);

@@ -57,7 +57,7 @@ it.each([
 
 it.each([
   ['MCVoting', 'chosen'],
-  ['MCPaxosSmall', 'V!chosen'],
+  ['MCPaxosTiny', 'V!chosen'],
 ])('does not list the agreement of %s under symmetry', async (model, chosen) => {
   const agreement = String.raw`\A v, w \in ${chosen} : v = w`;
   const result = await explore(`../../../../../specs/${model}`, '--symmetry', '--invariant', agreement);

@@ -28,7 +28,12 @@ export async function decideLiveness(
   const { conclusion, result } = await checkLoadedModel({
     source: { ...spec, config: { ...config, ...others, properties, checkDeadlock: false } },
     options: { allow },
-    host: { optionName: (option) => option, aroundSearch: (search) => search(), sharesAllowances: true },
+    host: {
+      optionName: (option) => option,
+      aroundSearch: (search) => search(),
+      sharesAllowances: true,
+      checksOnlyCfg: true,
+    },
     processors: 1,
     startTime: performance.now(),
     deadline: expired?.at,
