@@ -47,7 +47,7 @@ Symmetry == Permutations(${pick('N', raw`N \ {L}`)})`;
 
 it('gives generated models the verdict that they have without their reductions', async () => {
   const seen = new Set<string>();
-  for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 60); seed++) {
+  for (let seed = 0; seed < 60; seed++) {
     const [body, checks, reductions] = generate(seed);
     const { verdict, message } = await check(body, `${checks} ${reductions}`);
     expect(verdict, `seed ${seed}: ${message}`).toBe((await check(body, checks)).verdict);
