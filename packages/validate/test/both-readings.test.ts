@@ -70,6 +70,7 @@ it.each<[string, Files, string, RoomOptions?]>([
     ),
     'conflict',
   ],
+  ['a whole run beside them', { a, b, whole: [...polite, ...b.slice(1)] }, 'conflict'],
   ['declared directories', { '1/a': a, '2/b': b }, 'conforms', { perDirectory: true }],
   ['clocks of two holders', { a: clocked('a', 1), b: clocked('b', 1) }, 'conflict'],
   ['clocks that fit one order', { a: clocked('a', 2), b: clocked('b', 2, {}, 'causal') }, 'could not tell'],

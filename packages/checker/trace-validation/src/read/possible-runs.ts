@@ -52,6 +52,8 @@ export function possibleRuns<S extends Span>(spans: readonly S[]): readonly (rea
   return [...Map.groupBy(parts, ({ key }) => key).values()].flatMap((group) => runsAmong(group, 1));
 }
 
+const directories = ({ file }: Pick<FileSpan, 'file'>): readonly string[] => file.split(/[/\\]/).slice(0, -1);
+
 /** Independent runs use the same process names again. Only their times and directories can tell them apart. */
 function runsAmong<S extends Span>(spans: readonly S[], depth: number): readonly (readonly S[])[] {
   return overlapping(spans).flatMap((group) => {
@@ -62,8 +64,11 @@ function runsAmong<S extends Span>(spans: readonly S[], depth: number): readonly
     // The files of a restarted process follow each other.
     if (byWriter.values().every((own) => overlapping(own.map(({ span }) => span)).length === 0))
       return [group];
-    const directories = ({ file }: S): readonly string[] => file.split(/[/\\]/).slice(0, -1);
-    if (group.every((span) => directories(span).length < depth)) return [];
+    if (group.every((span) => directories(span).length < depth)) {
+      // Whole runs in the same directory must not hide the files of single processes.
+      const singles = group.filter(({ writers }) => writers.size === 1);
+      return singles.length < group.length ? runsAmong(singles, depth) : [];
+    }
     const byDirectory = Map.groupBy(group, (span) => directories(span).slice(0, depth).join('/'));
     return [...byDirectory.values()].flatMap((files) => runsAmong(files, depth + 1));
   });

@@ -122,7 +122,7 @@ it.each([
   ['check specs traces --spec specs/Hall.tla', 0, '4 passed'],
   ['check traces --models specs/Hall.tla --cfg specs/HallTwo.cfg', 2, '--cfg requires --spec'],
   ['check specs {traces,missing}/*.ndjson', 2, 'missing/: no such file'],
-  ['check specs/HallOne.cfg split --map split.json --deny suspicious', 2, 'pass --together', causalMap],
+  ['check specs/HallOne.cfg split --map split.json', 2, 'Pass --together', causalMap],
   ['check copy/MC.cfg copy/run.ndjson', 2, 'doubt left-out: copy/MC.cfg', copied],
   ['check copy', 0, '2 passed', copiedModel],
   [
@@ -152,8 +152,8 @@ it.each([
   ['check specs/HallOne.cfg split --together', 1, '1 failed, 1 passed'],
   ['check specs split --together', 0, '4 passed'],
   ['check specs split --together', 1, 'violates Few', { 'specs/HallTwo.cfg': `${seats(3)} INVARIANT Few` }],
-  ['check specs/HallOne.cfg split', 0, 'pass --together'],
-  ['check specs/HallOne.cfg split --deny suspicious', 2, 'pass --together'],
+  ['check specs/HallOne.cfg split', 2, 'Pass --together'],
+  ['check specs/HallOne.cfg split --separately', 0, '3 passed'],
   [
     'check specs/HallOne.cfg split --deny suspicious',
     0,
