@@ -288,7 +288,7 @@ const table: readonly [string, string, Fault, RegExp][] = [
   ['F F F F F F F F F F W F F F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
   ['F F F F F F F F F F W F F F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
   ['F F F F F F F F F F W F F F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
-  ['F W W W W W W W F F W F W W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
+  ['F W W W W W W W F F W F F W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
   [
     'P F F F W F F W P P P P W F',
     'a step beyond a CONSTRAINT',

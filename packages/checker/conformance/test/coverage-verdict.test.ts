@@ -67,7 +67,7 @@ it.each([
   ['dropped-value', 'skipped-lines', 'inconclusive'],
   ['dropped-parameter', 'dropped-parameter', 'inconclusive'],
   ['unused-override', 'unused-override', 'inconclusive'],
-  ['outside-range', 'outside-range', 'passed'],
+  ['outside-range', undefined, 'passed'],
   ['constraint', undefined, 'passed'],
   ['not-applied', undefined, 'passed'],
 ] as const)('what an earlier release waived as %s is now %s, and %s', (waiver, name, verdict) => {

@@ -74,7 +74,7 @@ it.each([assertConforms, assertDriven])('$name names what it did not check, once
 it.each([assertConforms, assertDriven])(
   '$name is inconclusive only under a denied warning',
   async (assertion) => {
-    await assertion(model, stairs(), { deny: ['outside-range'] });
+    await assertion(model, stairs(), { deny: ['never-enabled'] });
     await expect(assertion(model, stairs(), { deny: ['suspicious'] })).rejects.toMatchObject({
       code: 'inconclusive',
     });

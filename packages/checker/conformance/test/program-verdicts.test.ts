@@ -153,6 +153,15 @@ it.each(Object.entries(frontEnds))('%s does not pass a model without a step', as
   expect(await outcome(frontEnd(spec, {}))).not.toBe('passed');
 });
 
+it('assertEquivalent checks the invariant of a theorem', async () => {
+  const check = (bound: number) => {
+    const body = `${counterModule}\nSpec == Init /\\ [][Next]_n\nTHEOREM Spec => [](n < ${bound})`;
+    return outcome(assertEquivalent(writeModule(body), { initial: { n: 0 }, reduce: count }));
+  };
+  expect(await check(3)).toMatch(/^diverges.*behaviour: Up, Up, Up/s);
+  expect(await check(4)).toBe('passed');
+});
+
 describe('assertEquivalent checks the temporal properties', () => {
   const check = (property: string, fairness: string, cfg = '', options = {}) =>
     assertEquivalent(

@@ -16,6 +16,10 @@ VARIABLE n
 Init == n = 0
 Set(u) == n' = 1
 Raise(u) == n' = Level[u]
+Store(u) == n' = u
+Update(u) == n' = [Level EXCEPT ![u] = 2]["a"]
+Staff == {"p", "q"}
+People == Staff \cup {"r"}
 Pair(u, m) == n' = 1
 Next == ${next}`);
 
@@ -66,21 +70,29 @@ describe.each(Object.entries(frontEnds))('%s', (_, frontEnd) => {
       'Pair("b", 2)',
     ],
     [String.raw`\E u \in Users : \E m \in Users \ {u} : Pair(u, m)`, ({ u, m }) => u !== m, 'Pair("a", "a")'],
+    [String.raw`\E u \in {"p"} : Set(u)`, ({ u }) => u === 'p', 'Set("q")'],
+    [String.raw`\E u \in Staff : Set(u)`, ({ u }) => u !== 'r', 'Set("r")'],
   ])('fails a program that ignores the range in %s', async (next, guard, step) => {
     expect(await check(next, anyone)).toSatisfy((text) => text.startsWith('diverges') && text.includes(step));
-    expect(await check(next, guard, { deny: ['outside-range'] })).toBe('passed');
+    expect(await check(next, guard)).toBe('passed');
+    expect(console.warn).not.toHaveBeenCalledWith(expect.stringContaining('no event has them'));
+    const allow = [`outside-range ${step.split('(')[0]}`];
+    expect(await check(next, anyone)).toContain(`synod: allow ${allow[0]}`);
+    expect(await check(next, anyone, { allow, deny: ['unused-allowance'] })).toBe('passed');
     expect(await check(next, (event) => guard(event) || forbid())).toBe('passed');
   });
 
   it.each([
     ['the domain of a function', String.raw`\E u \in Admin : Raise(u)`],
-    ['a set that lacks only the placeholder of a union', String.raw`\E u \in {"x", "y"} : Set(u)`],
+    ['a set that lacks only the placeholder of a union', String.raw`\E u \in {"x", "y"} : Store(u)`],
+    ['a set that lacks only the initial value', String.raw`\E u \in (0..2) \ {0} : Store(u)`],
+    ['the domain of a function that is updated', String.raw`\E u \in Admin : Update(u)`],
     ['an interval', String.raw`\E u \in 1..(2 - n) : Set(u)`],
   ])('sends nothing outside %s', async (_range, next) => {
     const sent = new Set();
     const accepts = ({ u }) => sent.add(u).has(u);
     await check(next, accepts);
     expect(sent.size).toBeGreaterThan(0);
-    expect(sent.intersection(new Set(['b', 'nobody', 3]))).toEqual(new Set());
+    expect(sent.intersection(new Set(['b', 'nobody', 0, 3]))).toEqual(new Set());
   });
 });

@@ -71,7 +71,7 @@ async function isWaived(assumption: string): Promise<boolean | undefined> {
 describe.each(spellings)('with the string "%s"', (word) => {
   it('passes a correct reducer, with all parameters of Reserve', async () => {
     const { unchecked } = await assertEquivalent(plansModule(word), plansReducer(word, true));
-    expect(unchecked.map(({ waiver }) => waiver)).toEqual(['outside-range']);
+    expect(unchecked).toMatchObject([{ reason: expect.stringContaining('no event has them') }]);
   });
 
   it('finds that a guest can reserve seats', async () => {

@@ -33,6 +33,9 @@ export {
   listDroppedGuards,
   listUnnamedSteps,
   listUnsentValues,
+  type OutsideEvents,
+  outsideEvents,
+  outsideRangeText,
   wasLogged,
 } from './model/event-checks.js';
 export { eventsFlagText, eventsOptionText, inBothForms } from './model/event-facts.js';

@@ -70,6 +70,8 @@ export const doubts = {
   'unordered-reads': 'needs one file with "order": "total", or fine timestamps with "order": "interval"',
   /** A guard reads a parameter that [the event lacks](events-and-values.md#what-is-listed), so a program that ignores the guard would pass. */
   'dropped-parameter': 'the event lacks a parameter that the guard reads',
+  /** A program accepts an event outside a [range that acts as a guard](events-and-values.md#ranges-and-choices-that-act-as-guards). That is a violation. If the range is only a type, allow this for the action, and no such event is sent. */
+  'outside-range': 'no event outside its ranges was sent',
   /** The code of a bundled definition is not shown to be [the same formula](verification.md#comparing-the-formulas) as its TLA+, but no model diverges. */
   'different-formula': 'the code is not shown to be the same formula as its TLA+',
   /** In no history of the command does an operation have a result that the model compares. */
@@ -125,6 +127,7 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'no-translator',
     'no-steps',
     'dropped-parameter',
+    'outside-range',
   ],
   conform: ['no-abstract-step', 'different-formula'],
   trace: [
@@ -152,7 +155,7 @@ export const raisedBy: Readonly<Record<FrontEnd, readonly DoubtName[]>> = {
     'unawaited-tasks',
     'no-concurrency',
   ],
-  drive: ['initial-states-only', 'unused-override', 'no-translator', 'dropped-parameter'],
+  drive: ['initial-states-only', 'unused-override', 'no-translator', 'dropped-parameter', 'outside-range'],
   files: ['left-out'],
   history: ['no-responses', 'unobserved-writes', 'uncompared-results', 'null-state'],
 };

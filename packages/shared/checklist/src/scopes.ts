@@ -33,6 +33,7 @@ export const scopes = {
     'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. Set "variants" to Infinity to explore them all, or to 1 if no step can depend on that',
   'no-transition': 'no transition of the model has this action',
   'unnamed-steps': 'they belong to none of the named events, so the model omits them',
+  'unsent-values': 'no event has them. To test them, widen the range and add a guard to the action',
   'hidden-by-option': 'the program does not report it',
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
   unbounded: 'the model has no complete state graph',

@@ -21,8 +21,6 @@ export const warnings = {
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
   /** The vector clocks never order the events of two different processes. */
   'unordered-processes': 'the clocks do not order the events of different processes',
-  /** The [range of a parameter](events-and-values.md#what-is-listed) may be a guard or a bound of the model, and only its own values are sent. */
-  'outside-range': 'no event has them. To test them, widen the range and add a guard to the action',
   /** `drive`, `assertEquivalent`: no state enables the action, or it changes nothing that is compared. */
   'uncompared-action': 'no step of this action was compared',
   /** An operator exists only in the TypeScript code, or a refinement could be checked only there. */

@@ -27,10 +27,13 @@ export function withoutCalls(formula: Formula, lowered: Lowered): Formula {
   return isCall ? withoutCalls(formula.definition.body, lowered) : formula;
 }
 
-/** The model's constants that are sets, and the sets of names in its definitions and ranges, smallest first. */
+/**
+ * The model's constants that are sets, and the sets of names in its definitions and ranges, smallest first.
+ * Without `placeholders`, it omits definitions like `Value \cup {None}`.
+ */
 export function namedSets(
   lowered: Lowered,
-  { definedUnions = true }: { readonly definedUnions?: boolean } = {},
+  { placeholders = true }: { readonly placeholders?: boolean } = {},
 ): readonly Elements[] {
   const { constants, operators, next } = lowered;
   const ranges = (next === undefined ? [] : stepsIn(next)).flatMap(({ loops }) =>
@@ -38,7 +41,9 @@ export function namedSets(
   );
   const defined = [...operators.values()]
     .flatMap(bodyIfConstant)
-    .filter((body) => definedUnions || withoutCalls(body, lowered).op !== 'builtin');
+    .filter(
+      (body) => placeholders || body.op !== 'builtin' || !subformulas(body).some(({ op }) => op === 'set'),
+    );
   const written = [...defined, ...new Set(ranges)];
   return [
     ...[...constants.values()].flatMap((value) => (value instanceof TlaSet ? [value.elements] : [])),
@@ -54,7 +59,7 @@ export function otherNames(sets: readonly Elements[], values: Elements): Element
   return larger?.filter((item) => !keys.has(key(item))) ?? [];
 }
 
-function areNames(elements: Elements): boolean {
+export function areNames(elements: Elements): boolean {
   return (
     elements.length > 0 && elements.every((item) => typeof item === 'string' || typeof item === 'symbol')
   );

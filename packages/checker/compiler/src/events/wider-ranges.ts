@@ -1,12 +1,13 @@
 // In `\E user \in Admin : Approve(user)`, the range may be a guard, which only an event from another user tests.
 import { set as setOf, type TlaValue } from '@synod/tla';
 import { oneLine } from '../explain/one-line.js';
+import { contains } from '../ir/analysis.js';
 import { constant, type Formula, type FormulaBound } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import type { Plan } from '../ir/plan.js';
-import { subformulas, withSubplans } from '../ir/traverse.js';
+import { subformulas, subplans, withSubplans } from '../ir/traverse.js';
 import { stepsIn } from '../plan/relabel.js';
-import { namedSets, otherNames, withoutCalls } from './named-sets.js';
+import { areNames, includesAll, namedSets, withoutCalls } from './named-sets.js';
 import { withLabels } from './naming.js';
 
 /** The steps of one action, with more values for one of its parameters. */
@@ -15,6 +16,8 @@ export interface WiderRange {
   /** The source of the original range. */
   readonly text: string;
   readonly parameter: number;
+  /** Whether the action only tests the parameter, stores it, or updates a function at it. */
+  readonly use: 'test' | 'value' | 'key';
   readonly model: Lowered;
 }
 
@@ -25,8 +28,9 @@ export function widerRanges(
 ): readonly WiderRange[] {
   const { next } = lowered;
   if (next === undefined) return [];
-  // A union such as `Value \cup {None}` is often the type of a variable, and has a value that no caller could pass.
-  const sets = namedSets(lowered, { definedUnions: false });
+  const allSets = namedSets(lowered);
+  // A stored value may be in the type of its variable, such as `Value \cup {None}`, although no caller could pass it.
+  const setsOfNames = namedSets(lowered, { placeholders: false }).filter(areNames);
   const found = new Map<string, WiderRange | undefined>();
   for (const { label, loops } of stepsIn(next)) {
     const { action, parameters } = label;
@@ -36,15 +40,35 @@ export function widerRanges(
       const { bound } = loop;
       found.getOrInsertComputed(`${action} ${parameter} ${bound.locals[0]?.id}`, () => {
         const values = valuesOf(action, parameter);
-        const set = widerSet(bound.set, values, otherNames(sets, values), lowered);
+        const steps = withLabels(lowered, (step) => (step.label.action === action ? step.label : undefined));
+        const use = useOf(bound, steps.next as Plan);
+        const others = (use === 'test' ? allSets : setsOfNames)
+          .filter((set) => includesAll(set, values) && !includesAll(values, set))
+          .flat();
+        const set = widerSet(bound.set, values, others, lowered);
         if (set === undefined) return undefined;
-        const widened = { ...lowered, next: withRange(next, bound, set) };
-        const model = withLabels(widened, (step) => (step.label.action === action ? step.label : undefined));
-        return { action, text: oneLine(bound.span.text), parameter, model };
+        const model = { ...steps, next: withRange(steps.next as Plan, bound, set) };
+        return { action, text: oneLine(bound.span.text), parameter, use, model };
       });
     }
   }
   return [...found.values()].filter((range) => range !== undefined);
+}
+
+function useOf({ locals }: FormulaBound, plan: Plan): WiderRange['use'] {
+  const flatten = (part: Plan): readonly Plan[] => [part, ...subplans(part).flatMap(flatten)];
+  const mentions = (formula: Formula): boolean =>
+    contains(formula, (part) => part.op === 'local' && part.local === locals[0]);
+  const updatesAt = (part: Formula): boolean =>
+    part.op === 'except' && part.updates.some(({ path }) => path.some(mentions));
+  const stored = flatten(plan).flatMap((part) =>
+    part.step === 'assign' ? [part.value] : 'arguments' in part ? part.arguments : [],
+  );
+  return stored.some((value) => contains(value, updatesAt))
+    ? 'key'
+    : stored.some(mentions)
+      ? 'value'
+      : 'test';
 }
 
 function widerSet(
@@ -73,6 +97,7 @@ function baseOf(set: Formula, lowered: Lowered): Formula {
 }
 
 function withRange(plan: Plan, bound: FormulaBound, set: Formula): Plan {
-  if (plan.step === 'each' && plan.bound === bound) return { ...plan, bound: { ...bound, set } };
+  if (plan.step === 'each' && plan.bound.locals[0] === bound.locals[0])
+    return { ...plan, bound: { ...bound, set } };
   return withSubplans(plan, (part) => withRange(part, bound, set));
 }

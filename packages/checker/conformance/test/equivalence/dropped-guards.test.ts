@@ -134,13 +134,15 @@ ${actions.includes('Next') ? '' : 'Next == Open'}`);
 Next == Open("a")`,
   ])('is listed for %s', async (actions) => {
     const file = door(actions);
-    expect(await listed(file, open, ['Open(u)'])).toMatch(/^outside-range/);
+    expect(await listed(file, open, ['Open(u)'])).toMatch(/^undefined: .*no event has them/);
   });
 
   it.each([String.raw`\E u \in 0..(2 + mode \div 2) : Open(u)`, 'Open("a")'])(
     'is listed without the option too, for %s',
     async (next) => {
-      expect(await listed(door(`Open(u) == Act\nNext == ${next}`), open)).toMatch(/^outside-range/);
+      expect(await listed(door(`Open(u) == Act\nNext == ${next}`), open)).toMatch(
+        /^undefined: .*no event has them/,
+      );
     },
   );
 

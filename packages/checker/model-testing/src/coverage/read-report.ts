@@ -123,7 +123,7 @@ const unlisted = remarkOn({ kind: 'cfg', name: 'the invariants and properties' }
 const renamed = new Map([
   ['not-strict', 'skipped-lines'],
   ['dropped-value', 'skipped-lines'],
-  ['constraint', 'excluded'],
+  ['outside-range', 'unsent-values'],
 ]);
 
 /**

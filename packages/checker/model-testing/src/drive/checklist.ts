@@ -88,9 +88,9 @@ function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<st
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
-function listUnrequested(checklist: Checklist, { model, labels, unenumerated }: DriveContext): void {
-  const space: ExtendedSpace = model.space;
-  listUnsentValues(checklist, space, 'innermost', labels);
+function listUnrequested(checklist: Checklist, context: DriveContext): void {
+  const { model, unenumerated } = context;
+  listUnsentValues(checklist, model.space, 'innermost', context);
   if (unenumerated === undefined)
     note(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
   for (const { action, reason } of unenumerated ?? [])

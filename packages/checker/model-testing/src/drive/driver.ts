@@ -275,12 +275,12 @@ export async function driveAll<V extends Vocabulary>(
 function createContext(
   model: Model,
   adapter: UntypedAdapter,
-  { hiddenVariables = [], expired }: DriverOptions,
+  { hiddenVariables = [], expired, allow, deny }: DriverOptions,
   onStep: (from: number, step: SpaceStep) => void,
 ): DriveContext {
   const { space } = model;
   const hidden = readHidden(hiddenVariables, space);
-  const requests = requestsOf(model);
+  const requests = requestsOf(model, { allow, deny });
   const constraints = constraintsOf(space);
   return {
     model,

@@ -1,3 +1,4 @@
+import type { RemarkOptions } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import {
@@ -5,6 +6,8 @@ import {
   type LabelledStates,
   type Model,
   type NextLabels,
+  type OutsideEvents,
+  outsideEvents,
   type SpaceStep,
   type StateSpace,
 } from '@synod/state-space/internal';
@@ -16,6 +19,7 @@ export interface Requests {
   readonly labels: readonly Label[];
   /** Those of `labels` that no known state enables. */
   readonly neverEnabled: ReadonlySet<Label>;
+  readonly outside: OutsideEvents;
   /** Undefined if the model is only a graph, which does not show what Next ranges over. */
   readonly unenumerated: NextLabels['unenumerated'] | undefined;
   /** All states of the model, or a sample. */
@@ -27,7 +31,7 @@ export interface Requests {
  *
  * @throws InputError if the transitions lack action names or parameters
  */
-export function requestsOf(model: Model): Requests {
+export function requestsOf(model: Model, options: RemarkOptions): Requests {
   const space: ExtendedSpace = model.space;
   assertFullyLabelled(space);
   const sample = space.unbounded && sampleGraph(space);
@@ -37,13 +41,15 @@ export function requestsOf(model: Model): Requests {
   const keys = new Set(enabled.map(({ key }) => key));
   // A part of Next without a name of its own is no operation that a program could be asked to reject.
   const unnamed = new Set([space.checks?.nextName ?? 'Next', space.checks?.config?.specification]);
-  const all = [...(next?.labels ?? []), ...(next?.outside?.() ?? [])];
+  const outside = outsideEvents(next, space.checks?.config, options);
+  const all = [...(next?.labels ?? []), ...outside.sent];
   const others = all.filter(({ action, key }) => !keys.has(key) && !unnamed.has(action));
   return {
     labels: [enabled, others].flatMap((labels) =>
       sample === undefined ? labels : firstOfEachAction(labels),
     ),
     neverEnabled: new Set(others),
+    outside,
     unenumerated: next?.unenumerated,
     states,
   };

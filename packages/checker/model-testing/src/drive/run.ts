@@ -1,5 +1,11 @@
 import type { Label } from '@synod/spec';
-import type { ExtendedSpace, Model, SpaceStep } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  type Model,
+  type OutsideLabel,
+  outsideRangeText,
+  type SpaceStep,
+} from '@synod/state-space/internal';
 import { InputError, type Json } from '@synod/tla';
 import { satisfiesChecks } from '@synod/trace-validation/internal';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/behaviour.js';
@@ -306,13 +312,14 @@ async function probeState(run: RunState, probed: Set<number>, labels: readonly L
 }
 
 /** Attempts a step that the graph lacks. The implementation must reject it, unless only a constraint excludes it. */
-export async function attemptDisabledStep(run: RunState, label: Label): Promise<StopReason> {
+export async function attemptDisabledStep(run: RunState, label: Label | OutsideLabel): Promise<StopReason> {
   const { space } = run.context.model;
   const failureFields = disabledStepFields(run, label);
   const exit = isDisabled(run, label) ? undefined : run.unconstrained;
   const name = `the ${exit ? 'excluded' : 'disabled'} step ${label.key}`;
   const response = await requestStep(run, label, undefined);
-  if ('error' in response && !('range' in label))
+  const outside = 'range' in label ? label : undefined;
+  if ('error' in response && outside === undefined)
     return { kind: 'threw', ...failureFields, ...describeThrow(name, response.error) };
   if ('error' in response || response.value === false) return observeRejection(run, label);
   const observation = await observe(run);
@@ -327,11 +334,10 @@ export async function attemptDisabledStep(run: RunState, label: Label): Promise<
     run.unconstrained = exit.after(label, observation.value, run.context.hidden);
     return leaveModel(run, exit, failureFields);
   }
-  const advice =
-    isEverEnabled(run.context, label.action) && !('range' in label)
-      ? ''
-      : '. The adapter must return false for it, even if the generated types omit it';
-  const message = `the implementation accepted ${label.key}, which the specification does not allow here${advice}`;
+  const advice = isEverEnabled(run.context, label.action)
+    ? ''
+    : '. The adapter must return false for it, even if the generated types omit it';
+  const message = `the implementation accepted ${label.key}, which the specification does not allow here${outside ? `: ${outsideRangeText(outside)}` : advice}`;
   return { kind: 'not-allowed', ...failureFields, message };
 }
 

@@ -1,7 +1,8 @@
 // What a model's events leave unchecked.
-import type { Checklist } from '@synod/checklist/internal';
+import { allowanceFor, type Check, type Checklist, type RemarkOptions } from '@synod/checklist/internal';
+import { allowancesIn } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
-import type { ExtendedSpace, OutsideLabel, SpaceChecks } from '../space/state-space.js';
+import type { ExtendedSpace, NextLabels, OutsideLabel, SpaceChecks } from '../space/state-space.js';
 import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
 
 type WithEvents = ExtendedSpace | { readonly checks?: Pick<SpaceChecks, 'events'> | undefined };
@@ -45,25 +46,48 @@ export function listDroppedGuards(
   }
 }
 
-/**
- * Lists the ranges that look like guards, and the names that a set of the model has beside those sent.
- *
- * @param labels every request, with those outside a range
- */
+/** The events outside the ranges of Next. An allowance for an action says that its ranges are only types. */
+export interface OutsideEvents {
+  readonly sent: readonly OutsideLabel[];
+  readonly allowed: readonly OutsideLabel[];
+}
+
+const rangesOf = ({ action }: Label): Check => ({ kind: 'transitions', name: action });
+
+export function outsideEvents(
+  next: NextLabels | undefined,
+  config: SpaceChecks['config'],
+  { allow = [], deny }: RemarkOptions,
+): OutsideEvents {
+  const options = { allow: [...allowancesIn(config), ...allow], deny };
+  const { sent = [], allowed = [] } = Object.groupBy(next?.outside?.() ?? [], (label) =>
+    allowanceFor(rangesOf(label), 'outside-range', options) === undefined ? 'sent' : 'allowed',
+  );
+  return { sent, allowed };
+}
+
+/** Why a program must not accept this event, and what to do if no caller can send it. */
+export function outsideRangeText({ key, action, range }: OutsideLabel): string {
+  return `${key} is outside the range ${range}, which acts as a guard. If that is only a type, add to the cfg file: \\* synod: allow outside-range ${action}`;
+}
+
+/** Lists the ranges that look like guards, and the names that a set of the model has beside those sent. */
 export function listUnsentValues(
   checklist: Checklist,
   { checks, unbounded }: WithEvents & Pick<ExtendedSpace, 'unbounded'>,
   naming: Exclude<DefaultNaming, 'any'>,
-  labels: readonly (Label | OutsideLabel)[],
+  { labels, outside }: { readonly labels: readonly Label[]; readonly outside: OutsideEvents },
 ): void {
+  for (const label of outside.allowed) checklist.remark(rangesOf(label), 'outside-range');
   const tested = new Set(
-    labels.flatMap((label) => ('range' in label ? `${label.action} ${label.range}` : [])),
+    [...outside.sent, ...outside.allowed].map(({ action, range }) => `${action} ${range}`),
   );
   const untested = (checks?.events?.droppedGuards(naming).guards ?? [])
     .filter(({ action, text, names }) => names.length === 0 && !tested.has(`${action} ${text}`))
     .map((guard) => `the values outside ${guardText(guard)}`);
   // The labels of an unbounded model are only a sample.
-  const unsent = unbounded === undefined ? checks?.events?.unsentNames(naming, labels) : [];
+  const unsent =
+    unbounded === undefined ? checks?.events?.unsentNames(naming, [...labels, ...outside.allowed]) : [];
   for (const name of [...untested, ...(unsent ?? [])])
-    checklist.remark({ kind: 'transitions', name }, 'outside-range');
+    checklist.remark({ kind: 'transitions', name }, 'unsent-values');
 }

@@ -3,7 +3,8 @@
 import type { Engine, Lowered } from '@synod/compiler';
 import { type ConfigWithEvents, compileLowered, widerRanges } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
-import { EvaluationError, type TlaValue } from '@synod/tla';
+import { EvaluationError, TlaSet, type TlaValue } from '@synod/tla';
+import { entriesOf } from '../space/pattern.js';
 import type { LabelledStates, NextLabels, OutsideLabel } from '../space/state-space.js';
 import type { OpenedModule } from './module.js';
 
@@ -22,16 +23,32 @@ export function outsideLabels(
   const valuesOf = (action: string, parameter: number): readonly TlaValue[] =>
     byAction.get(action)?.flatMap(({ parameters }) => parameters.slice(parameter, parameter + 1)) ?? [];
   const outside: OutsideLabel[] = [];
-  for (const { action, text, parameter, model } of widerRanges(lowered, valuesOf)) {
+  const initial = contentsOf(graph.size === 0 ? [] : graph.values(0));
+  for (const { action, text, parameter, use, model } of widerRanges(lowered, valuesOf)) {
     if (unenumerated.some((other) => other.action === action)) continue;
     const { engine } = compileLowered(model, { modules, root, config, labels: true });
     for (const label of effectiveLabels(engine, graph)) {
-      if (known.has(label.key) || typeof label.parameters[parameter] === 'object') continue;
+      const value = label.parameters[parameter] as TlaValue;
+      // An initial value such as "none" is a placeholder, and EXCEPT ignores a key outside the domain.
+      const isType = use === 'key' ? !initial.keys.has(value) : use === 'value' && initial.values.has(value);
+      if (known.has(label.key) || typeof value === 'object' || isType) continue;
       known.add(label.key);
       outside.push({ ...label, range: text });
     }
   }
   return outside;
+}
+
+/** The keys and the values of a state's functions, records and tuples, at any depth. */
+function contentsOf(state: readonly TlaValue[]): Record<'keys' | 'values', ReadonlySet<TlaValue>> {
+  const [keys, values] = [new Set<TlaValue>(), new Set(state)];
+  for (const value of values) {
+    if (typeof value !== 'object' || value instanceof TlaSet) continue;
+    const entries = entriesOf(value);
+    for (const key of entries.domain) keys.add(key);
+    for (const item of entries.values) values.add(item);
+  }
+  return { keys, values };
 }
 
 /** The labels of the steps that change a state of the sample. */

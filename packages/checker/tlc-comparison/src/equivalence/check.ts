@@ -93,7 +93,8 @@ async function compare(
   decideExport(checklist, reference);
   listOutsideModel(checklist, reference);
 
-  const runner = new ProgramRunner(program, reference.outsideEvents);
+  const firstOutside = reference.events.length - reference.outside.sent.length;
+  const runner = new ProgramRunner(program, new Set(reference.events.slice(firstOutside)));
   const search = new ProgramSearch(reference, runner, { maxStates, variants: options.variants });
   const explored = {
     reference,
@@ -212,7 +213,7 @@ function listOutsideModel(checklist: Checklist, reference: Reference): void {
   const { spec, engine, graph, events, unenumerated } = reference;
   listUnnamedSteps(checklist, { checks: spec });
   listDroppedGuards(checklist, { checks: spec }, 'no-helpers');
-  listUnsentValues(checklist, { checks: spec }, 'no-helpers', reference.labels);
+  listUnsentValues(checklist, { checks: spec }, 'no-helpers', reference);
   for (const name of graph.hidden) note(checklist, `the variable ${name}`, 'hidden-by-option');
   for (const { name, reason } of uncomparedActions(reference))
     note(checklist, name, 'uncompared-action', reason);

@@ -5,7 +5,7 @@ import type { Label } from '@synod/spec';
 import {
   entriesOf,
   type NativeEvent,
-  type OutsideLabel,
+  outsideRangeText,
   type StateValues,
   shownConjuncts,
   stateValues,
@@ -71,6 +71,7 @@ export function explainStep(
   const labelled = reference.labels[labelId] as Label;
   const { key: label, action } = labelled;
   const event = reference.events[labelId] as NativeEvent;
+  const outside = reference.outside.sent.find((other) => other === labelled);
   search.assertRepeatable(state, event);
 
   const from = viewOf(state);
@@ -106,8 +107,9 @@ export function explainStep(
           explainAction(reference, evaluator, labelled, before, { ...after, ...view }),
           reference.graph.hidden.map((name) => `${name}'`),
         ),
-      onlyIn === 'actual' ? allowedElsewhereText(reference, labelled) : undefined,
+      onlyIn === 'actual' && outside === undefined ? allowedElsewhereText(reference, labelled) : undefined,
     ),
+    ...(outside === undefined ? [] : ['', outsideRangeText(outside)]),
     ...unknownEventLines(explored, action),
   ];
   const results = requiredResults(reference, from, labelId);
@@ -127,9 +129,7 @@ function requiredResults({ graph }: Reference, node: number, label: number): num
 }
 
 /** Explains a step that satisfies the action's definition, but that the model lacks. */
-function allowedElsewhereText({ spec }: Reference, step: Label | OutsideLabel): string {
-  const { key: label, action, parameters } = step;
-  if ('range' in step) return `${label} is outside the range ${step.range}, which acts as a guard.`;
+function allowedElsewhereText({ spec }: Reference, { key: label, action, parameters }: Label): string {
   const guards = spec.events?.guardsOnAdded(action) ?? [];
   if (guards.length > 0)
     return `${action} itself allows this step, but not a guard around it: ${guards.join(', ')}`;

@@ -1,4 +1,4 @@
-// A program with the steps of a module has its behaviours too. So the model checker decides the temporal properties.
+// A program with the steps of a module has its behaviours too. So the model checker decides its temporal properties and theorems.
 import type { Checklist } from '@synod/checklist/internal';
 import type { Trace } from '@synod/explorer';
 import type { ModelSettings } from '@synod/state-space/node/internal';
@@ -15,7 +15,10 @@ export async function decideLiveness(
 ): Promise<readonly Failure[]> {
   const { spec, compiled } = reference;
   const open = checklist.pending('property');
-  if (open.length === 0) return [];
+  const hasTheorems = spec.modules
+    .values()
+    .some(({ isBuiltIn, units }) => isBuiltIn !== true && units.some(({ type }) => type === 'theorem'));
+  if (open.length === 0 && !hasTheorems) return [];
   if ((spec.events?.unnamedSteps() ?? []).length > 0) {
     const reason = 'the option "events" leaves out some steps ("synod check" checks it)';
     for (const check of open) checklist.remark(check, 'needs-search', reason);
@@ -32,14 +35,16 @@ export async function decideLiveness(
       optionName: (option) => option,
       aroundSearch: (search) => search(),
       sharesAllowances: true,
-      checksOnlyCfg: true,
     },
     processors: 1,
     startTime: performance.now(),
     deadline: expired?.at,
   });
-  checklist.addUnchecked(conclusion.unchecked.filter(({ kind }) => kind === 'property'));
+  checklist.addUnchecked(
+    conclusion.unchecked.filter(({ kind }) => kind === 'property' || kind === 'invariant'),
+  );
   for (const check of conclusion.passed.filter(({ kind }) => kind === 'property')) {
+    checklist.add(check);
     if (mode === 'refinement')
       checklist.remark(
         check,

@@ -20,6 +20,8 @@ import {
   nativeEvents,
   type OpenedEngine,
   type OpenedModule,
+  type OutsideEvents,
+  outsideEvents,
   type StateValues,
   stateLimitError,
   stepGraphOf,
@@ -46,8 +48,8 @@ export interface Reference {
   /** Every label that Next ranges over, starting with those of `graph` in their order, and the event of each. */
   readonly labels: readonly Label[];
   readonly events: readonly NativeEvent[];
-  /** The last of `events`: those outside a range that acts as a guard. */
-  readonly outsideEvents: ReadonlySet<NativeEvent>;
+  /** Those that are sent are the last of `labels`. */
+  readonly outside: OutsideEvents;
   readonly eventsOf: (labels: readonly Label[]) => readonly NativeEvent[];
   readonly unenumerated: NextLabels['unenumerated'];
 }
@@ -80,16 +82,16 @@ export async function openReference(
       : await openSpecification({ graph: options.graph, spec: file, cfg, libraries, expired });
   return interruptible(expired, () => {
     const tlc = exported && compareWithTlc(exported.graph(), withExportLabels(spec, model.compiled));
-    const { labels: inside, outside, unenumerated } = eventLabelsOfNext(spec, model.compiled.graph);
-    const labels = [...inside, ...(outside?.() ?? [])];
+    const next = eventLabelsOfNext(spec, model.compiled.graph);
+    const outside = outsideEvents(next, spec.config, options);
+    const labels = [...next.labels, ...outside.sent];
     const formals = new Map(model.engine.actions.map((action) => [action.name, action.formals]));
     const layout = new ValueLayout();
     const eventsOf: Reference['eventsOf'] = (some) =>
       nativeEvents(some, (action) => formals.get(action) ?? spec.formulas.actions.get(action), layout);
     const events = eventsOf(labels);
     assertUnambiguous(layout);
-    const outsideEvents = new Set(events.slice(inside.length));
-    return { ...model, spec, tlc, labels, events, outsideEvents, eventsOf, unenumerated };
+    return { ...model, spec, tlc, labels, events, outside, eventsOf, unenumerated: next.unenumerated };
   });
 }
 
