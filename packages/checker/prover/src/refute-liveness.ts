@@ -8,8 +8,15 @@ import { oneLine } from './select.js';
 
 const maxStates = 100_000;
 
-/** The text of a formula, with its bullets in their columns. */
-const textOf = ({ span }: Formula): string => `(\n${' '.repeat(span.column - 1)}${span.text}\n)`;
+/** The text of a formula, with its bullets in their columns. An `ASSUME … PROVE` is no expression, so it is rewritten. */
+function textOf(formula: Formula): string {
+  const { text, column } = formula.span;
+  if (!/^ASSUME\b/.test(text)) return `(\n${' '.repeat(column - 1)}${text}\n)`;
+  if (formula.op === 'builtin') return `(${formula.arguments.map(textOf).join(' => ')})`;
+  if (formula.op !== 'forall') return text;
+  const bounds = formula.bounds.map(({ locals, set }) => `${locals[0]?.name} \\in ${textOf(set)}`);
+  return `(\\A ${bounds.join()} : ${textOf(formula.body)})`;
+}
 
 /**
  * Model-checks a theorem. Undefined if that finds no infinite counterexample.

@@ -21,9 +21,9 @@ test('proves the theorems of an extended module, with the lemmas of the root', a
 });
 
 test.each([
-  ['', ['failed', 'not attempted', 'failed', 'failed', 'failed', 'not attempted']],
+  ['', ['failed', 'not attempted', 'failed', 'failed', 'failed', 'not attempted', 'failed', 'not attempted']],
   // With another Top, these are not the module's theorems.
-  ['CONSTANT Top = 4', Array.from({ length: 6 }, () => 'not attempted')],
+  ['CONSTANT Top = 4', Array.from({ length: 8 }, () => 'not attempted')],
 ])('the model of the cfg file refutes liveness, with "%s"', async (constants, expected) => {
   const body = String.raw`${dial}
 Unfair == n = 0 /\ [][Next]_n
@@ -35,7 +35,9 @@ THEOREM Unfair => <>(n = 1)
 THEOREM Named
 Reaches(S, k) == S => <>(n = k)
 THEOREM Reaches(Spec, 4)
-THEOREM Unfair => (WF_n(Next) => <>(n = 1))`;
+THEOREM Unfair => (WF_n(Next) => <>(n = 1))
+THEOREM ASSUME NEW k \in {1, 4}, Spec PROVE <>(n = k)
+THEOREM ASSUME NEW k \in {1, 4}, k < 2 PROVE Spec => <>(n = k)`;
   const { theorems } = await proveFiles({
     ...moduleFile('M', body),
     'M.cfg': `${constants} SPECIFICATION Spec`,
