@@ -108,4 +108,22 @@ describe('a name that two modules define', () => {
     const M = `EXTENDS Both\n${invariant === 'Applied' ? 'Applied == Small(3)' : 'Outer == Small'}`;
     expect(await check({ ...bodies, M }, cfg)).toContain(expected);
   });
+
+  it.each([
+    ['EXTENDS Both\nTHEOREM Spec => []Small', error],
+    ['EXTENDS Both\nTHEOREM Spec => [](n < 2)', 'violated'],
+    ['EXTENDS Both\nTHEOREM ASSUME NEW k \\in {1} PROVE Spec => []Small', error],
+    ['EXTENDS Both\nTHEOREM Spec => [](n < 8)', 'holds'],
+    ['EXTENDS Base\nI == INSTANCE Both Inv == I!Outer', error],
+    ['EXTENDS Base\nI == INSTANCE Both Inv == I!Small', error],
+    ['EXTENDS Base\nInv == LET I == INSTANCE Both IN I!Outer', error],
+    ['VARIABLE n\nINSTANCE Both Inv == Small', error],
+    ['EXTENDS Base\nI == INSTANCE Both Inv == I!Inner', 'holds'],
+  ])('in %s', async (M, expected) => {
+    const Base = "EXTENDS Naturals VARIABLE n Next == n < 2 /\\ n' = n + 1 Spec == n = 0 /\\ [][Next]_n";
+    const [A, B] = ['EXTENDS Base\nSmall == n < 3 Inner == Small', 'EXTENDS Base\nSmall == n < 2'];
+    const bodies = { Base, A, B, Both: 'EXTENDS A, B\nOuter == Small', M };
+    const cfg = `SPECIFICATION Spec INVARIANT ${M.includes('Inv') ? 'Inv' : 'Inner'}`;
+    expect(await check(bodies, cfg)).toContain(expected);
+  });
 });

@@ -52,6 +52,9 @@ it.each<[string, string?, CheckModelOptions?]>([
   [raw`THEOREM Init /\ [][Next]_vars => []Rare`],
   ['THEOREM N > 1 => (Spec => []Rare)'],
   ['THEOREM ASSUME N > 1 PROVE Spec => []Rare'],
+  [raw`THEOREM ASSUME NEW k \in 1..2 PROVE Spec => []Rare`],
+  [raw`THEOREM ASSUME N > 1, NEW k \in 1..2, NEW j \in 0..k, Spec PROVE []Rare`],
+  [raw`THEOREM N > 1 => \A k \in 1..2 : Spec => []Rare`],
   [raw`THEOREM Spec => [](x \in Seq(Nat) /\ Rare)`],
   [raw`Inv == (\A n : n = x) /\ Rare THEOREM Spec => []Inv`],
 ])('finds the counterexample of %s with %s %j', async (...model) => {
@@ -71,6 +74,8 @@ it('continues with the next claim', async () => {
 
 it.each([
   [raw`THEOREM \A i \in 38..39 : Spec => [](x # i)`, undefined, '(x # i)'],
+  [raw`THEOREM ASSUME NEW i \in 38..39 PROVE Spec => [](x # i)`, undefined, '(x # i)'],
+  [raw`THEOREM ASSUME NEW i \in 38..42, i < N PROVE Spec => [](x # i)`, undefined, '(x # i)'],
   ['THEOREM Spec => []Rare', 'SPECIFICATION Instance', 'G!Rare'],
 ])('finds the violation of %s with %s', async (theorem, cfg, name) => {
   expect((await check(theorem, cfg)).violation).toEqual({ kind: 'invariant', name });
@@ -86,6 +91,9 @@ it.each<[string, string?, CheckModelOptions?]>([
   [raw`Trivial == TRUE THEOREM Spec => []Trivial /\ [](x = x)`],
   ['THEOREM N > 50 => (Spec => []Rare)'],
   ['THEOREM ASSUME N > 50 PROVE Spec => []Rare'],
+  [raw`THEOREM ASSUME NEW i \in 41..42 PROVE Spec => [](x # i)`],
+  [raw`THEOREM ASSUME NEW i \in 38..42, i > N PROVE Spec => [](x # i)`],
+  [raw`THEOREM ASSUME NEW i \in Nat, NEW j, Rare, Next PROVE Rare' /\ i = j`],
   [raw`THEOREM Spec /\ [](y = 0) => []Rare`],
   [raw`THEOREM Init /\ [][Right]_vars => []Rare`],
   ['THEOREM Spec => [](x + y > 0 => y > 0)', 'INIT Elsewhere NEXT Next'],

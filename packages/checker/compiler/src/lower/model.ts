@@ -46,8 +46,8 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     // Like newer versions of TLC, require ALIAS and POSTCONDITION to name definitions without parameters. They do not
     // affect the search.
     if (config.alias !== undefined) definitionNamed(config.alias, scope, config, 'ALIAS');
-    for (const name of config.postconditions ?? []) definitionNamed(name, scope, config, 'POSTCONDITION');
-    rejectClashes(scope, config.postconditions ?? []);
+    for (const name of config.postconditions ?? [])
+      rejectClashes(scope, callOf(name, [], definitionNamed(name, scope, config, 'POSTCONDITION').span));
     const properties = config.properties.map((name) =>
       markActions(splitProperty(lowerNamed(name, 'PROPERTY'), lowering)),
     );
@@ -102,8 +102,8 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
 function namedLowerer(scope: Scope, config: Config, lowering: Lowering) {
   return (name: string, keyword: string): Named => {
     const { span } = definitionNamed(name, scope, config, keyword);
-    rejectClashes(scope, [name], keyword === 'INVARIANT' || keyword === 'PROPERTY');
     const call = callOf(name, [], { ...span, text: name });
+    rejectClashes(scope, call, keyword === 'INVARIANT' || keyword === 'PROPERTY');
     const named = { name, body: lowerExpression(call, moduleEnvironment(lowering, scope)), span };
     if (keyword === 'SPECIFICATION' || keyword === 'PROPERTY') checkKind(keyword, named, config, lowering);
     return named;

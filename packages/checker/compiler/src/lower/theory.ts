@@ -30,7 +30,6 @@ import {
 import { rejectClashes } from '../resolve/clashes.js';
 import { liftDefinition, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import { namesIn } from '../resolve/lookup.js';
 import { type Constant, newDefinition as newSyntaxDefinition, type Scope } from '../resolve/scope.js';
 import { isAbstractInit } from '../vacuity/state-predicates.js';
 import { fromTla, toTla } from '../values/convert.js';
@@ -155,7 +154,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
   for (const entity of linked.constants) lowering.known.set(entity, declareConstant(entity, table, lowering));
   const lower = (expression: Expression, owner: Scope): Formula =>
     catchStackOverflow(placeOf(expression.span), () => {
-      rejectClashes(owner, namesIn(expression));
+      rejectClashes(owner, expression);
       return lowering.lower(expression, moduleEnvironment(lowering, owner));
     });
   for (const owner of scope.context.scopes.values()) {
@@ -331,13 +330,16 @@ function lowerSequent(
   span: Span,
   env: Environment,
 ): Formula {
-  const { lower } = env.lowering;
-  if (first === undefined) return lower(goal, env);
+  const lower = (expression: Expression): Formula => {
+    rejectClashes(env.scope, expression);
+    return env.lowering.lower(expression, env);
+  };
+  if (first === undefined) return lower(goal);
   if (first.type !== 'new')
-    return builtin('=>', [lower(first, env), lowerSequent({ assumptions, goal }, span, env)], span);
+    return builtin('=>', [lower(first), lowerSequent({ assumptions, goal }, span, env)], span);
   const locals = [newLocal(env.lowering, first.name)];
   const body = lowerSequent({ assumptions, goal }, span, withLocals(env, locals));
-  return quantify('forall', locals, body, span, first.set && lower(first.set, env));
+  return quantify('forall', locals, body, span, first.set && lower(first.set));
 }
 
 function instanceAssumptions(instance: number, root: Scope, lowering: Lowering): readonly Theorem[] {

@@ -1,35 +1,49 @@
 // TLC takes the first of two imported definitions of a name, and only warns, so it may check another formula than the user means.
 import { errorAt } from '../parse/errors.js';
+import { type Expression, subexpressions } from '../parse/syntax.js';
 import { namesIn } from './lookup.js';
 import { arityOf, type Entity, type Scope } from './scope.js';
 
 /**
  * @param isCheck false for the behaviour and its bounds, where two versions of a helper with parameters are common, and only a warning
- * @throws InputError `tla-duplicate` if one of the names, or one that they use, has two different definitions
+ * @param seen the definitions that need no visit
+ * @throws InputError `tla-duplicate` if a name in the expression, or one that it uses, has two different definitions
  */
 export function rejectClashes(
   scope: Scope,
-  names: Iterable<string>,
+  expression: Expression,
   isCheck = true,
-  seen: Set<Entity> = new Set(),
+  seen: Set<Entity | undefined> = new Set(),
 ): void {
-  const clashes = scope.context.clashes.filter(({ used }) => isCheck || arityOf(used) === 0);
-  for (const name of clashes.length === 0 ? [] : names) {
-    const entity = scope.names.get(name);
-    if (entity === undefined || !('definition' in entity)) continue;
-    for (const { owner, used, ignored, span } of clashes) {
-      if (used !== entity || !imports(scope, owner) || isSame(used, ignored)) continue;
+  if (scope.context.clashes.length === 0) return;
+  for (const inner of subexpressions(expression)) rejectClashes(scope, inner, isCheck, seen);
+  let visible = scope;
+  for (const name of expression.type === 'apply' ? [...expression.path, expression.name] : []) {
+    const entity = visible.names.get(name);
+    if (entity?.type === 'instance') {
+      visible = entity.scope;
+      continue;
+    }
+    if (entity === undefined || !('definition' in entity)) return;
+    for (const { owner, used, ignored, span } of isCheck || arityOf(entity) === 0
+      ? scope.context.clashes
+      : []) {
+      if (used !== entity || (visible === scope && !imports(scope, owner)) || isSame(used, ignored)) continue;
       const message = `${used.scope.module.name} and ${ignored.scope.module.name} define \`${name}\` differently, and the check depends on it: rename one, or make it LOCAL`;
       throw errorAt(span, message, 'tla-duplicate');
     }
-    if (!seen.has(entity))
-      rejectClashes(entity.scope, namesIn(entity.definition.body), isCheck, seen.add(entity));
+    if (!seen.has(entity)) rejectClashes(entity.scope, entity.definition.body, isCheck, seen.add(entity));
+    return;
   }
 }
 
 const imports = (scope: Scope | undefined, other: Scope): boolean =>
   scope === other ||
-  scope?.module.extends.some(({ name }) => imports(scope.context.scopes.get(name), other)) === true;
+  scope?.module.extends.some(({ name }) => imports(scope.context.scopes.get(name), other)) === true ||
+  other.context.instances.some(
+    ({ around, instance: { name, module }, scopes }) =>
+      around === scope && name === undefined && imports(scopes.get(module), other),
+  );
 
 /** Whether two definitions have the same syntax tree, and so have all those that they use. */
 function isSame(left: Entity | undefined, right: Entity | undefined, assumed = new Set<Entity>()): boolean {

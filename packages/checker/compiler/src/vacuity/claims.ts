@@ -6,11 +6,12 @@ import { builtin, constant, type Formula } from '../ir/formula.js';
 import type { Lowered, Named } from '../ir/model.js';
 import { type Lowering, moduleEnvironment } from '../lower/environment.js';
 import { lowerDefinition, lowerExpression } from '../lower/expression.js';
-import { splitProperty } from '../lower/specification.js';
+import { isRigid, splitProperty } from '../lower/specification.js';
 import { type Expression, type Span, type Statement, subexpressions } from '../parse/syntax.js';
+import { rejectClashes } from '../resolve/clashes.js';
 import { link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import type { DefinitionEntity, Scope } from '../resolve/scope.js';
+import { callOf, type DefinitionEntity, type Scope } from '../resolve/scope.js';
 import { ifSupported } from './left-out.js';
 
 /** A conjunct of the P in `THEOREM Spec => []P`. The conjuncts of one definition share its name. */
@@ -26,9 +27,11 @@ export function claimedInvariants(lowered: Lowered, modules: Modules, config: Co
   const owners = [...lowering.names.keys()].flatMap((entity) =>
     entity.type === 'definition' ? entity.scope : [],
   );
-  const scopes = [...new Set(owners)].filter(
-    ({ module, context }) => module.isBuiltIn !== true && context.formals.length === 0,
-  );
+  // A module may have theorems, but no definitions.
+  const contexts = [...new Set(owners.map(({ context }) => context))];
+  const scopes = [
+    ...new Set([...owners, ...contexts.flatMap((context) => [...context.scopes.values()])]),
+  ].filter(({ module, context }) => module.isBuiltIn !== true && context.formals.length === 0);
   const theorems = scopes.flatMap((scope) =>
     scope.statements.filter(({ type }) => type === 'theorem').map((theorem) => ({ scope, theorem })),
   );
@@ -42,14 +45,29 @@ export function claimedInvariants(lowered: Lowered, modules: Modules, config: Co
   const checked = [...invariants.map(({ body }) => body), ...properties.flatMap(({ always }) => always)];
   const known = new Set(checked.flatMap(conjuncts));
   const replacedIn = replacements(modules, root, config);
-  return theorems.flatMap(({ scope, theorem }) =>
-    ifSupported(() => claimsOf(theorem, scope, given, lowering)).flatMap(({ original, ...claim }) => {
+  const behaviour = new Set([start, start.scope.names.get(nextAction.span.text)]);
+  return theorems.flatMap(({ scope, theorem }) => {
+    const statement = asFormula(theorem);
+    const claims = ifSupported(() =>
+      claimsOf(lowerParts(statement, scope, lowering), theorem.span, given, lowering),
+    );
+    if (claims.length > 0) rejectClashes(scope, statement, true, behaviour);
+    return claims.flatMap(({ original, ...claim }) => {
       if (known.has(original)) return [];
       const obstacle = replacedIn(theorem) ?? claim.obstacle;
       if (obstacle === undefined && claim.body === original) known.add(original);
       return { ...claim, obstacle };
-    }),
-  );
+    });
+  });
+}
+
+/** Reads `ASSUME NEW k \in S, P PROVE Q` as `\A k \in S : P => Q`. With an unbounded NEW, the theorem stays opaque. */
+function asFormula({ body: whole, sequent, span }: Statement): Expression {
+  return (sequent?.assumptions ?? []).reduceRight<Expression>((body, assumption) => {
+    if (assumption.type !== 'new') return callOf('=>', [assumption, body], span);
+    const { name, set } = assumption;
+    return set ? { type: 'all', bounds: [{ names: [name], tuple: false, set, span }], body, span } : whole;
+  }, sequent?.goal ?? whole);
 }
 
 function conjunctsOf(formula: Formula, lowering: Lowering): readonly Formula[] {
@@ -86,18 +104,13 @@ function lowerParts(
 
 /** @param given the conjuncts of the model's specification and next-state relation */
 function claimsOf(
-  { body, sequent, span: theorem }: Statement,
-  scope: Scope,
+  statement: Formula,
+  theorem: Span,
   given: ReadonlySet<Formula>,
   lowering: Lowering,
 ): readonly (Claim & { readonly original: Formula })[] {
   const { facts } = lowering;
   const conjuncts = (formula: Formula): readonly Formula[] => conjunctsOf(formula, lowering);
-  const hypotheses: Formula[] = [];
-  for (const assumption of sequent?.assumptions ?? []) {
-    if (assumption.type === 'new') return [];
-    hypotheses.push(...conjuncts(lowerParts(assumption, scope, lowering)));
-  }
   const isStep = (part: Formula): boolean => {
     const [action, unchanged] = part.op === 'always' && part.of.op === 'or' ? part.of.items : [];
     return unchanged?.op === 'unchanged' && conjuncts(action as Formula).every((item) => given.has(item));
@@ -109,11 +122,17 @@ function claimsOf(
       const [left, right] = goal.arguments as [Formula, Formula];
       return conjuncts(right).flatMap((part) => visit(part, [...assumed, ...conjuncts(left)]));
     }
-    if (goal.op === 'forall' && goal.bounds.every(({ set }) => facts.isConstant(set)) && assumed.length === 0)
-      return visit(goal.body, []).map((claim) => ({ ...claim, body: { ...goal, body: claim.body } }));
+    if (
+      goal.op === 'forall' &&
+      goal.bounds.every(({ set }) => isRigid(set, lowering)) &&
+      !assumed.some(isStep)
+    )
+      return conjuncts(goal.body)
+        .flatMap((part) => visit(part, assumed))
+        .map((claim) => ({ ...claim, body: { ...goal, body: claim.body } }));
     const others = assumed.filter((part) => !isStep(part) && !isFairness(part));
     const premises = others.filter((part) => !given.has(part));
-    if (!assumed.some(isStep) || !premises.every((part) => facts.isConstant(part))) return [];
+    if (!assumed.some(isStep) || !premises.every((part) => isRigid(part, lowering))) return [];
     // Unlike fairness, a conjunct such as `<>Done` can exclude a state that the steps reach.
     const liveness = others.find((part) => facts.isTemporal(part));
     const obstacle = liveness && `\`${liveness.span.text}\` may exclude states that the model has`;
@@ -132,8 +151,7 @@ function claimsOf(
         }),
       );
   };
-  const goal = lowerParts(sequent?.goal ?? body, scope, lowering);
-  return conjuncts(goal).flatMap((part) => visit(part, hypotheses));
+  return conjuncts(statement).flatMap((part) => visit(part, []));
 }
 
 /** A theorem need not hold if the cfg file replaces a definition that it may depend on. */
