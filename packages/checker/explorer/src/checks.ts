@@ -289,7 +289,7 @@ function propertyOutcome(name: string, job: Job, results: PhaseResults): Outcome
   const safety = inAllStates(job, results);
   if (safety.status !== 'passed' || search.judged?.includes(name) === true) return safety;
   if (!job.model.unchecked.some(isNamed)) return byAbstractSteps(name, job, results) ?? safety;
-  if (liveness?.held.includes(name) === true) return byFairBehaviours(results) ?? safety;
+  if (liveness?.held.includes(name) === true) return byFairBehaviours(name, results) ?? safety;
   return outcome.type === 'liveness' ? partial('the liveness check stopped at another violation') : notRun;
 }
 
@@ -309,8 +309,8 @@ function byAbstractSteps(
 }
 
 /** Undefined if it is not known whether there is a fair behaviour, which `doubtsAbout` lists. */
-function byFairBehaviours({ liveness }: PhaseResults): Outcome | undefined {
-  const fair = liveness?.fairBehaviours;
+function byFairBehaviours(name: string, { liveness }: PhaseResults): Outcome | undefined {
+  const fair = liveness?.fairBehaviours?.get(name);
   return fair && { status: 'passed', unit: 'fair behaviours', examined: fair.unsatisfiable ? 0 : 1 };
 }
 

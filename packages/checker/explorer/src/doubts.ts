@@ -24,7 +24,7 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
           ...standstill(job, results),
         ]
       : []),
-    ...deadActions(job, search),
+    ...deadActions(job, search.unreduced ?? search),
     ...((search.left ?? 0) === 0 ? actionsOutsideNext(job) : []),
     ...untestedConditions(job, results),
     ...(results.doubts ?? []),
@@ -53,15 +53,16 @@ function isConstantMapping({ role, always }: Probe, { model }: Job): boolean {
 function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonly Doubt[] {
   const restrictions = searchRestrictions(job);
   const scope = restrictions === undefined ? '' : ` under ${restrictions}`;
-  const fair = liveness?.fairBehaviours;
+  const behaviours = liveness?.fairBehaviours;
   const held = job.model.unchecked.map(({ name }) => name).filter((name) => liveness?.held.includes(name));
-  const hasWitness = (name: string): boolean =>
-    search.witnessed?.has(name) === true || fair?.witnessed.has(name) === true;
-  const unknown = new Set(fair === undefined && job.model.lowered.fairness.length > 0 ? held : []);
+  const unknown = new Set(behaviours === undefined && job.model.lowered.fairness.length > 0 ? held : []);
   const doubts = held.flatMap((name) => withoutFairBehaviour(name, liveness));
   const unwitnessed: Probe[] = [];
   for (const probe of job.probes) {
     const { name, role, check, parent } = probe;
+    const fair = behaviours?.get(check.name);
+    const hasWitness = (of: string): boolean =>
+      search.witnessed?.has(of) === true || fair?.witnessed.has(of) === true;
     const isTemporal = probe.temporal.length > 0;
     if (role === 'guard' || role === 'state predicate' || hasWitness(name) || isConstantMapping(probe, job))
       continue;
@@ -86,7 +87,7 @@ function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonl
 }
 
 function withoutFairBehaviour(name: string, liveness: PhaseResults['liveness']): readonly Doubt[] {
-  const conditions = liveness?.fairBehaviours?.unsatisfiable?.map(describeFormula).join(' and ');
+  const conditions = liveness?.fairBehaviours?.get(name)?.unsatisfiable?.map(describeFormula).join(' and ');
   if (conditions === undefined) return [];
   const [scope, remedy] =
     liveness?.isConstrained === true
@@ -121,12 +122,15 @@ function withoutWitness(probe: Probe, scope: string): Doubt {
 
 /** A model that only lists states says so with its next-state relation. This one has steps, but takes none. */
 function standstill(job: Job, { search, logs }: PhaseResults): readonly Doubt[] {
-  const { depth, distinct, generated } = search;
+  const exact = search.unreduced ?? search;
+  const { depth, distinct, generated, actionSteps } = exact;
   if (depth !== 1 || (distinct > 1 && generated > distinct) || logs !== undefined) return [];
   const { constraints, actionConstraints, view } = job.model.engine;
-  if (view !== undefined || job.options.until !== undefined) return [];
+  const mayHideSteps =
+    view !== undefined && search.unreduced === undefined && actionSteps?.some(Boolean) !== false;
+  if (mayHideSteps || job.options.until !== undefined) return [];
   const isCutOff = constraints.length + actionConstraints.length > 0 && generated > distinct;
-  if (!isCutOff && deadActions(job, search).length === 0) return [];
+  if (!isCutOff && deadActions(job, exact).length === 0) return [];
   const reason = `it takes no step${isCutOff ? ' within the constraints' : ''}, so only the initial states were checked`;
   return [{ kind: 'search', name: 'the next-state relation', waiver: 'no-steps', reason }];
 }

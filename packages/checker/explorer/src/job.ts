@@ -107,12 +107,12 @@ export function fileWriter({ model }: Job): Formula | undefined {
 }
 
 /** The cfg sections that can hide reachable states from a complete search. Undefined if there are none. */
-export function searchRestrictions({ model: { engine } }: Job): string | undefined {
+export function searchRestrictions({ model: { engine } }: Job, isUnreduced = false): string | undefined {
   const sections = [
     ...(engine.constraints.length > 0 ? ['CONSTRAINT'] : []),
     ...(engine.actionConstraints.length > 0 ? ['ACTION_CONSTRAINT'] : []),
-    ...(engine.view === undefined ? [] : ['VIEW']),
-    ...(engine.representative === undefined ? [] : ['SYMMETRY']),
+    ...(engine.view === undefined || isUnreduced ? [] : ['VIEW']),
+    ...(engine.representative === undefined || isUnreduced ? [] : ['SYMMETRY']),
   ];
   return sections.length === 0 ? undefined : sections.join(' and ');
 }

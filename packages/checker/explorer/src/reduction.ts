@@ -33,6 +33,8 @@ export interface Confirmable extends EngineExploration {
   readonly externalEngine?: string;
   /** Present after the search without VIEW and SYMMETRY: what it leaves open. */
   readonly reductions?: readonly Doubt[];
+  /** A complete search that merged no different states, if the model has a reduction. */
+  readonly unreduced?: EngineExploration;
   /** The reductions that hid `ending` from the first search. */
   readonly hiddenBy?: string;
 }
@@ -117,7 +119,12 @@ export async function searchUnreduced(
         : [{ kind, name, waiver: 'reduction', reason: `${reasonFor('reduction')}; ${cause}` }];
     });
   const unsearched = obstacle && `a model that uses ${describeFormula(obstacle)} is not searched without it`;
-  if (!isChecked && limits.steps !== true) return { ...search, reductions: remarks(unsearched) };
+  if (!isChecked && limits.steps !== true)
+    return {
+      ...search,
+      reductions: remarks(unsearched),
+      ...(reductions.length === 0 && { unreduced: search }),
+    };
   const states = open.some(({ isSuspect }) => isSuspect)
     ? Math.max(1e6, 10 * distinct)
     : Math.max(1e5, distinct / 10);
@@ -133,7 +140,6 @@ export async function searchUnreduced(
       ...engine,
       view: keeps('hidden-variable') ? engine.view : undefined,
       representative: keeps('asymmetric-constant') ? engine.representative : undefined,
-      possibilities: undefined,
     },
     {
       ...limits,
@@ -154,6 +160,7 @@ export async function searchUnreduced(
   const cause = `the search without it ${ending.type === 'cancelled' ? 'was stopped' : 'ended'} after ${thousands(second.distinct)} states`;
   return {
     ...search,
+    ...(isComplete && !reductions.some(({ waiver }) => keeps(waiver)) && { unreduced: second }),
     ...(isComplete && graph && { graph }),
     ...(isComplete && witnessed && { witnessed }),
     ...(limits.steps === true && memoryLimit && { memoryLimit }),

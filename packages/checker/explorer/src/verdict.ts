@@ -234,7 +234,7 @@ function hiddenNote({ search: { hiddenBy } }: PhaseResults): readonly string[] {
 
 function warningsOf(job: Job, results: PhaseResults, violation: Violation | undefined): readonly string[] {
   const { search, liveness, postconditions } = results;
-  const restrictions = searchRestrictions(job);
+  const restrictions = searchRestrictions(job, results.search.unreduced !== undefined);
   const { theorem } =
     job.claims.find(({ name }) => violation?.kind === 'invariant' && name === violation.name) ?? {};
   // A failed run lists no doubts, but this one often explains the violation.

@@ -54,6 +54,7 @@ async function remarksOf(definition: string, cfg: string, options: CheckModelOpt
 /** In each definition, `«fault¦twin»` marks where the faulty model differs from the correct one. */
 const pairs: Record<string, readonly [string, string][]> = {
   'unreached-premise': [
+    ['PROPERTY P CONSTRAINT Q', '[](x > «9¦1» => [](x > 0)) Q == x < 5'],
     ['INVARIANT P', raw`x = «41¦17» /\ y = 23 => x > 0`],
     ['INVARIANT P', raw`\A i \in «41¦40»..42 : LET At(k) == x = k => x > 0 IN y >= 0 /\ At(i)`],
     ['INVARIANT P', raw`LET At(k) == x = k => x > 0 IN At(50) /\ At(«51¦1»)`],
@@ -108,6 +109,11 @@ const pairs: Record<string, readonly [string, string][]> = {
   'no-fair-behaviour': [
     ['SPECIFICATION P PROPERTY Q', raw`Spec /\ SF_x(«x' = 50¦Right») Q == x = 1 ~> y = N`],
     ['PROPERTY P CONSTRAINT Q', '<>(y = N) Q == x «<¦<=» N'],
+    ['PROPERTY P CONSTRAINT Q', '[](x > 1 => «<>(x = 1)¦[](x > 0)») Q == x < 5'],
+    [
+      'SPECIFICATION P PROPERTY Q CONSTRAINT R',
+      raw`Spec /\ <>(x = «9¦3») Q == [](x > 1 => [](x > 0)) R == x < 5`,
+    ],
   ],
   'no-abstract-step': [
     ['PROPERTY P', 'C(«0¦x»)!Spec'],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { randomNumbers } from '@synod/spec/internal';
 import { temporaryDir } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
-import { type CheckModelOptions, checkModel } from '../src/index.js';
+import { type CheckModelOptions, type CheckResult, checkModel } from '../src/index.js';
 import { writeModel } from './write-model.js';
 
 const { raw } = String;
@@ -25,18 +25,28 @@ function generate(seed: number): readonly [body: string, checks: string, reducti
   const node = (): string => pick('n', 'n', 'L', raw`CHOOSE m \in N : \A k \in N : x[k] <= x[m]`);
   const term = (): string => pick(`x[${node()}]`, 'y');
   const test = (): string => `${term()} ${pick('<', '#', '#')} ${1 + below(4)}`;
+  // Every third model has guards that may be false from the start.
+  const guard = (): string => (seed % 3 === 0 ? `${term()} = ${below(3)}` : pick('TRUE', test()));
   const value = (): string => `(${term()} + 1) % ${3 + below(2)}`;
   const update = (): string =>
     pick(raw`x' = [x EXCEPT ![${node()}] = ${value()}] /\ y' = y`, raw`y' = ${value()} /\ x' = x`);
-  const action = (): string => raw`(${pick('TRUE', test())} /\ ${update()})`;
+  const action = (): string => raw`(${guard()} /\ ${update()})`;
   const body = raw`Next == \E n \in N : ${action()} \/ ${action()} \/ ${action()}
 Spec == x = [n \in N |-> 0] /\ y = 0 /\ [][Next]_<<x, y>> /\ WF_<<x, y>>(Next)
 Inv == \A n \in N : ${test()} \/ ${test()}
 Step == [][\A n \in N : ${test()} \/ (${test()})']_<<x, y>>
 Live == \A n \in N : []<>(${test()})
+Goal == \E n \in N : ~(${test()})
 View == ${pick('x', 'y', '<<x, y % 2>>', raw`<<{x[n] : n \in N}, y>>`, '<<x[L], y>>', '<<y, x>>')}
 Symmetry == Permutations(${pick('N', raw`N \ {L}`)})`;
-  const checks = pick('INVARIANT Inv', 'INVARIANT Inv', 'PROPERTY Step', 'PROPERTY Live', '');
+  const checks = pick(
+    'INVARIANT Inv',
+    'INVARIANT Inv',
+    'PROPERTY Step',
+    'PROPERTY Live',
+    '_POSSIBLE Goal',
+    '',
+  );
   const reductions = pick('VIEW View', 'SYMMETRY Symmetry', 'VIEW View SYMMETRY Symmetry');
   return [
     body,
@@ -45,15 +55,24 @@ Symmetry == Permutations(${pick('N', raw`N \ {L}`)})`;
   ];
 }
 
+const wholeVerdict = ({ verdict, violation, warnings }: CheckResult): unknown[] => [
+  verdict,
+  violation,
+  warnings.flatMap((line) => /^doubt [\w-]+/.exec(line) ?? []),
+];
+
 it('gives generated models the verdict that they have without their reductions', async () => {
   const seen = new Set<string>();
   for (let seed = 0; seed < 60; seed++) {
     const [body, checks, reductions] = generate(seed);
-    const { verdict, message } = await check(body, `${checks} ${reductions}`);
-    expect(verdict, `seed ${seed}: ${message}`).toBe((await check(body, checks)).verdict);
+    const reduced = await check(body, `${checks} ${reductions}`);
+    const { verdict, message } = reduced;
+    expect(wholeVerdict(reduced), `seed ${seed}: ${message}`).toEqual(
+      wholeVerdict(await check(body, checks)),
+    );
     seen.add(message.includes('hid this') ? 'hidden' : verdict);
   }
-  expect([...seen]).toEqual(expect.arrayContaining(['hidden', 'holds', 'violated']));
+  expect([...seen]).toEqual(expect.arrayContaining(['hidden', 'holds', 'violated', 'inconclusive']));
 });
 
 /** With the view `x`, it has two states. */
@@ -102,6 +121,30 @@ it.each<[string, string, string, CheckModelOptions, object]>([
   ],
 ])('finds %s behind a view', async (_, body, cfg, options, expected) => {
   expect(await check(body, `VIEW V ${cfg}`, options)).toMatchObject(expected);
+});
+
+it.each([
+  ['x = 0', 'y = 1', '', 'inconclusive'],
+  [raw`x \in 0..1`, 'y = 1', '', 'inconclusive'],
+  [raw`x \in 0..1`, 'y = 1', '\n\\* synod: allow hidden-variable', 'inconclusive'],
+  ['x = 0', 'y = 0', 'CONSTRAINT C', 'inconclusive'],
+  ['x = 0', 'y = 0', '', 'holds'],
+  ['x = 0', 'y = 0', '\n\\* synod: allow hidden-variable', 'holds'],
+])('tells a view of no steps from steps within a view: %s, %s, %j', async (init, guard, cfg, verdict) => {
+  const body = raw`Init == ${init} /\ y = 0  Next == ${guard} /\ y' = y + 1 /\ x' = x  V == y \div 9  C == y < 1`;
+  const result = await check(body, `VIEW V CHECK_DEADLOCK FALSE ${cfg}`);
+  expect(result.verdict).toBe(verdict);
+  expect(result.warnings.join().includes('doubt no-steps')).toBe(verdict === 'inconclusive');
+});
+
+it.each([
+  ['(y + 1) % 9', 'holds'],
+  ['(y + 1) % 8', 'violated'],
+  ['y + 1', 'inconclusive'],
+])('with the hidden step %s, a _POSSIBLE condition is %s', async (next, verdict) => {
+  const result = await check(meter(next, 'P == y = 8'), 'VIEW V _POSSIBLE P', { maxStates: 50 });
+  expect(result.verdict).toBe(verdict);
+  expect(result.warnings.join()).not.toContain('may be reachable');
 });
 
 it('finds what the option symmetry hides', async () => {

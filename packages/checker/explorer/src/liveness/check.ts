@@ -14,7 +14,7 @@ import { bestEffort } from '../best-effort.js';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';
 import { explainViolation } from './explain.js';
-import { isFairness, safetyPart } from './safety-part.js';
+import { isFairness, isSafety, safetyPart } from './safety-part.js';
 import { type FairBehaviours, falseFormula, findFairBehaviours } from './witnesses.js';
 
 /** An infinite behaviour that violates a property. */
@@ -46,8 +46,8 @@ export interface LivenessResult {
   readonly unfairLassos: readonly UnfairLasso[];
   /** Whether a constraint removed steps, so that some behaviours were not examined. */
   readonly isConstrained: boolean;
-  /** The evidence that `held` is not vacuous. Absent unless the graph is complete and the search for it finished. */
-  readonly fairBehaviours?: FairBehaviours | undefined;
+  /** The evidence that each of `held` is not vacuous. Absent unless the graph is complete and the search for it finished. */
+  readonly fairBehaviours?: ReadonlyMap<string, FairBehaviours> | undefined;
 }
 
 /** Checks the temporal properties after the search. Unless the graph is complete, they are reported as undecided. */
@@ -248,11 +248,11 @@ function checkGraph(
       if (lasso !== undefined) unfairLassos.push(lasso);
     }
   };
+  const given = fairness.filter((condition) => !isFairness(condition));
   for (const property of open) {
     const fair = temporal.check({ given: fairness, property: property.formula });
     // The fair continuations of a violation may all lie beyond the graph.
     const isCut = fair.holds && fairness.length > 0 && (isConstrained || !isComplete);
-    const given = fairness.filter((condition) => !isFairness(condition));
     const verdict = isCut ? temporal.check({ given, property: safetyPart(property.formula) }) : fair;
     if (verdict.holds) {
       held.push(property.name);
@@ -274,11 +274,16 @@ function checkGraph(
   }
   for (const condition of fairness) probeFairness(temporal, condition);
   onResult(result);
+  const found = new Map<Behaviour['fairness'], FairBehaviours>();
+  const evidenceFor = ({ name, formula }: Property): [string, FairBehaviours] => [
+    name,
+    // Within constraints, a safety property was checked on the unfair behaviours too.
+    found.getOrInsertComputed(isConstrained && isSafety(formula) ? given : fairness, (assumed) =>
+      findFairBehaviours(graph, { ...formulas, fairness: assumed }, temporal.check),
+    ),
+  ];
   if (isComplete)
-    onResult({
-      ...result,
-      fairBehaviours: attempt(() => findFairBehaviours(graph, formulas, temporal.check)),
-    });
+    onResult({ ...result, fairBehaviours: attempt(() => new Map(properties.map(evidenceFor))) });
   explainHeld();
 }
 

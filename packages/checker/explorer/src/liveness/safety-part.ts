@@ -11,5 +11,13 @@ export function safetyPart(formula: Temporal, isPositive = true): Temporal {
   return isLive ? { type: isPositive ? 'and' : 'or', items: [], span: formula.span } : formula;
 }
 
+/** Whether `safetyPart` is the whole formula. */
+export function isSafety(formula: Temporal, isPositive = true): boolean {
+  if ('items' in formula) return formula.items.every((item) => isSafety(item, isPositive));
+  if (!('of' in formula)) return formula.type !== 'fair';
+  if (formula.type === 'not') return isSafety(formula.of, !isPositive);
+  return (formula.type === 'always') === isPositive && isSafety(formula.of, isPositive);
+}
+
 export const isFairness = (formula: Temporal): boolean =>
   formula.type === 'fair' || ('items' in formula && formula.items.some(isFairness));
