@@ -20,7 +20,10 @@ export function handoverConflict(history: History): string | undefined {
   return undefined;
 }
 
-/** A successor starts with a Configure at a slot that another group has reached. A shard has its own earlier slots. */
+/**
+ * A successor starts with a Configure at a slot that another group has reached. A shard has its own earlier slots.
+ * Successors are left out if each has a predecessor that ends just before it, because that explains the handover.
+ */
 function likelySuccessors({ run, configurations }: History): ReadonlySet<number> {
   const ranges = new Map<number, { readonly first: number; readonly last: number }>();
   for (const line of run.firstLines()) {
@@ -29,11 +32,14 @@ function likelySuccessors({ run, configurations }: History): ReadonlySet<number>
     const { first = slot, last = slot } = ranges.get(line.groupId) ?? {};
     ranges.set(line.groupId, { first: Math.min(first, slot), last: Math.max(last, slot) });
   }
-  const successors = new Set<number>();
+  const byStart = new Map<number, number[]>();
   for (const [groupId, own] of ranges) {
     const start = configurations.of({ groupId }).changes[0]?.start ?? Infinity;
     if (own.first >= start && ranges.values().some(({ first, last }) => first < start && last + 1 >= start))
-      successors.add(groupId);
+      byStart.getOrInsert(start, []).push(groupId);
   }
-  return successors;
+  const byEnd = Map.groupBy(ranges.values(), ({ last }) => last);
+  return new Set(
+    [...byStart].flatMap(([start, ids]) => (ids.length > (byEnd.get(start - 1)?.length ?? 0) ? ids : [])),
+  );
 }
