@@ -27,6 +27,33 @@ const mapped = (fields: object = {}): RoomOptions => ({
 
 const [a, b, polite] = [timed('a', [0, 10]), timed('b', [3, 5]), timed('a', [0, 1, 8, 10])];
 const late = { a2: timed('a', [100, 110]), b2: timed('b', [103, 105]) };
+const inside = (...names: string[]) => ({ init: { inside: { '#set': names } } });
+/** A log with one event, between two lines that the mapping ignores. */
+const running = (p: string, start: number, time: number, end: number) => [
+  { time: start },
+  ...logged(p, [time]),
+  { time: end },
+];
+const ignoring = mapped({
+  lines: [{ when: { '$.op': 'Enter' }, action: 'Enter', params: ['$.p'] }, { ignore: true }],
+});
+const twoStarts = {
+  module: String.raw`---- MODULE Room ----
+VARIABLE inside
+Init == inside \in {{}, {"c"}}
+Enter(p) == inside \subseteq {"c"} /\ inside' = {p}
+Leave(p) == inside' = {}
+Next == \E p \in {"a", "b"} : Enter(p) \/ Leave(p)
+====`,
+};
+const other = timed('c', [], inside('c')).concat({
+  process: 'c',
+  seq: 0,
+  start: 4,
+  end: 4,
+  action: 'Leave',
+  params: ['a'],
+});
 const long = Array.from({ length: 10_500 }, (_, seq) => 10 * seq);
 const handsOver = [
   timed('b', [0, 5])[0] as object,
@@ -48,8 +75,43 @@ it.each<[string, Files, string, RoomOptions?]>([
     'conflict',
   ],
   ['a streamed file', { a: timed('a', long), b: timed('b', [90_003, 90_005]) }, 'conflict'],
-  ['files that follow each other', { a: timed('a', [0]), b: timed('b', [3]) }, 'conforms'],
-  ['runs of the same process', { a, again: a }, 'conforms'],
+  ['files that follow each other', { a: timed('a', [0]), b: timed('b', [3]) }, 'unjoined'],
+  ['runs of the same process', { a, again: a }, 'unjoined'],
+  ['successive runs of the same process', { a, a2: late.a2 }, 'conforms'],
+  [
+    'a restart that numbers its events anew',
+    { a: timed('a', [0, 3]), again: timed('a', [4, 10]), b },
+    'conflict',
+  ],
+  [
+    'a restart, separately',
+    { a: timed('a', [0, 3]), again: timed('a', [4, 10]), b },
+    'conforms',
+    { separately: true },
+  ],
+  ['contradictory initial states', { a: timed('a', [0, 10], inside()), other }, 'unjoined', twoStarts],
+  [
+    'another initial state beside them',
+    { a: timed('a', [0, 10], inside()), b, other },
+    'conflict',
+    twoStarts,
+  ],
+  ['a copy beside them', { a, b, copy: a }, 'conflict'],
+  ['a copy beside correct files', { polite, b, copy: polite }, 'unjoined'],
+  ['two candidates for one process', { a, b, polite }, 'unjoined'],
+  ['two runs in one directory', { polite, b, a2: polite, b2: timed('b', [6, 7]) }, 'unjoined'],
+  [
+    'logs whose other lines overlap',
+    { a: running('a', 0, 1, 9), b: running('b', 4, 5, 9) },
+    'conflict',
+    ignoring,
+  ],
+  [
+    'logs that follow each other',
+    { a: running('a', 0, 1, 3), b: running('b', 4, 5, 9) },
+    'unjoined',
+    ignoring,
+  ],
   [
     'an initial state in one header',
     { a: timed('a', [0, 10], { init: { inside: { '#set': [] } } }), b },
@@ -101,9 +163,10 @@ it.each<[string, Files, string, RoomOptions?]>([
     mapped({ partitionBy: '$.id' }),
   ],
 ])('%s', async (_, files, expected, options) => {
-  const { verdict, executions } = await validateRoom(files, options);
+  const { verdict, executions, unchecked } = await validateRoom(files, options);
   const isConflict = executions.some(({ reason }) => /--together .* --separately/.test(reason ?? ''));
-  expect([verdict, isConflict]).toEqual(
+  const isUnjoined = verdict === 'conforms' && unchecked.some(({ name }) => name === 'the files as one run');
+  expect([isUnjoined ? 'unjoined' : verdict, isConflict]).toEqual(
     expected === 'conflict' ? ['could not tell', true] : [expected, false],
   );
 });

@@ -57,7 +57,7 @@ export { tryParse } from './read/json-values.js';
 export { TraceLineReader } from './read/line-reader.js';
 export { mergeLogs, type OpenLog } from './read/merge.js';
 export { readTrace } from './read/parser.js';
-export { FileSpan, isJoinable, possibleRuns } from './read/possible-runs.js';
+export { FileSpan, isJoinable, possibleRuns, unjoinedParts } from './read/possible-runs.js';
 export { mayRepeatKeys } from './read/repeated-keys.js';
 export { byLabel, hasGap, isArchive, type LogPart, logPartOf } from './read/rotation.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';

@@ -24,6 +24,7 @@ export const scopes = {
   'unordered-nodes': 'without clocks, a step that comes too early is found only if its quorum never follows',
   'some-overlaps': 'the clocks allow too many orders to try every overlap of two processes',
   'waived-rule': 'the trace waives it',
+  'unjoined-files': 'each file was taken as a run of its own. If they are one run, pass --together',
   'other-shards': 'left to the other shards',
 
   // Programs.

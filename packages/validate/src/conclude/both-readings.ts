@@ -1,5 +1,5 @@
 // Processes that never hear of each other each conform alone, so files that may be one run are checked as one too.
-import { isDoubt } from '@synod/checklist/internal';
+import { isDoubt, remarkOn } from '@synod/checklist/internal';
 import { limitError } from '@synod/state-space/internal';
 import { openInput } from '@synod/tla/node/internal';
 import {
@@ -8,6 +8,7 @@ import {
   isJoinable,
   possibleRuns,
   type TraceReport,
+  unjoinedParts,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { headline } from '@synod/trace-validation/text/internal';
@@ -55,7 +56,15 @@ export async function validateBothWays(
       undefined,
     );
   }
-  return { ...found, executions: await withJointReadings(found.executions, runs, context) };
+  const joined = new Set(runs.flat().map(({ path }) => path));
+  const unjoined = new Set(unjoinedParts([...spans.values()], joined).map(({ file }) => file));
+  const scope = remarkOn({ kind: 'comparison', name: 'the files as one run' }, 'unjoined-files');
+  const apart = found.executions.map((report) =>
+    report.verdict === 'conforms' && unjoined.has(report.files[0] ?? '')
+      ? { ...report, unchecked: [...(report.unchecked ?? []), scope] }
+      : report,
+  );
+  return { ...found, executions: await withJointReadings(apart, runs, context) };
 }
 
 /** For a command that reads its files itself, so pipes are left unread. */
@@ -93,6 +102,8 @@ async function findPossibleRuns(
     }
   }
   const byPath = new Map(inputs.map((input) => [input.path, input]));
+  // A log may have further timestamps after its last event.
+  for (const span of spans.values()) span.add([]);
   return possibleRuns([...spans.values()]).map((run) => run.flatMap(({ file }) => byPath.get(file) ?? []));
 }
 
@@ -108,8 +119,6 @@ async function withJointReadings(
     const own = run.flatMap(({ path }) => byFile.get(path) ?? []);
     if (own.length === 0) continue;
     const [worst, together] = [worstOf(own), await validateTogether(run, context)];
-    // Files that cannot be joined, as with contradictory initial states, have only one reading.
-    if (together.verdict === 'could not tell' && together.events === 0 && !context.search.expired()) continue;
     if (worst.verdict === together.verdict) replaced.set(worst, [withDoubtsOf(together, worst, own)]);
     else
       for (const report of own)

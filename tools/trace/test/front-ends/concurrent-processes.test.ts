@@ -39,6 +39,7 @@ it.each([
   ['a split brain', split(0, 10), false, 2],
   ['a split brain that is declared to be two runs', split(0, 10), true, 0],
   ['files that take turns', split(0, 1, 8, 10), false, 0],
+  ['a restart that cannot be joined', { ...split(0, 3), 'again.ndjson': timed('a', 4, 10) }, false, 2],
   ['concurrent sections', causal(2), false, 1],
   ['ordered sections', causal(4), false, 0],
 ])('%s', async (_, files, separately, status) => {

@@ -12,7 +12,7 @@ import {
   thresholdKinds,
 } from '@synod/model-testing/internal';
 import { type Model, type Vocabulary, withEvents } from '@synod/state-space/internal';
-import { InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { checkOptions, thousands } from '@synod/tla/internal';
 import {
   divergenceText,
@@ -94,6 +94,7 @@ function measureCoverage(
 }
 
 function assertConformsTogether(parts: readonly Trace[], model: Model<Vocabulary>): void {
+  const remedy = 'If they are one run, pass the result of joinTraces, and otherwise { separately: true }';
   let joined: Trace;
   try {
     // By itself, a log that is ordered by time may have a total order.
@@ -103,14 +104,14 @@ function assertConformsTogether(parts: readonly Trace[], model: Model<Vocabulary
       ),
     );
   } catch (error) {
-    if (error instanceof InputError) return;
-    throw error;
+    if (!(error instanceof InputError)) throw error;
+    const message = `these traces may be one run, but cannot be joined. ${remedy}.\n${formatError(error)}`;
+    throw new InputError('together', message);
   }
   const divergence = divergenceText(
     validateInput(joined, model, 'the joined traces', { allow: raisedBy.trace }).report,
   );
   if (divergence === undefined) return;
-  const remedy = 'If they are one run, pass the result of joinTraces, and otherwise { separately: true }';
   throw new InputError(
     'together',
     `these traces conform separately, but not together. ${remedy}.\n${divergence}`,

@@ -23,7 +23,7 @@ export interface HistoryText {
   readonly otherLines: number;
   /** The events in the order of their timestamps. Present only if the lines are in another order. */
   readonly eventsByTime?: readonly HistoryEvent[];
-  /** The first and the last timestamp, if the timestamps are usable. Dates are in nanoseconds since 1970. */
+  /** The earliest and the latest timestamp, even if they cannot order the events. Dates are in nanoseconds since 1970. */
   readonly timeRange?: { readonly start: number; readonly end: number };
   /** The fields that a check would ignore, including `time` if it cannot order the events. Absent if there are none. */
   readonly unusedFields?: readonly UnusedField[];
@@ -50,7 +50,7 @@ export function readHistory(text: string, options: ReadOptions = {}): HistoryTex
   const { sorted, unusable } = orderByTime(ofClients);
   const unusedFields = [...findUnusedFields(ofClients)];
   if (unusable !== undefined) unusedFields.push({ field: 'time', line: unusable.line });
-  const timeRange = unusable === undefined ? timeRangeOf(sorted ?? ofClients) : undefined;
+  const timeRange = timeRangeOf(ofClients);
   return {
     events: keyed.map(withoutFields),
     format,

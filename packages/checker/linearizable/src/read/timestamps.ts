@@ -43,16 +43,13 @@ export function withoutTieOrder(sorted: readonly ParsedEvent[]): readonly Parsed
   return orderByTime(renamed, false).sorted ?? renamed;
 }
 
-/** The times of the first and the last of events that are in the order of their timestamps. */
+/** The earliest and the latest of the readable timestamps. */
 export function timeRangeOf(
   events: readonly ParsedEvent[],
 ): { readonly start: number; readonly end: number } | undefined {
-  const start = timeOf(events[0]);
-  if (start === undefined) return undefined;
-  return {
-    start: Number(start),
-    end: Number(timeOf(events.findLast((event) => timeOf(event) !== undefined))),
-  };
+  const times = events.map(({ fields }) => Number(parseTime(fields['time']))).filter(Number.isFinite);
+  if (times.length === 0) return undefined;
+  return { start: times.reduce((a, b) => Math.min(a, b)), end: times.reduce((a, b) => Math.max(a, b)) };
 }
 
 interface TimedEvent {
@@ -85,8 +82,4 @@ function parseTime(time: unknown): number | bigint | undefined {
   const milliseconds = match === undefined ? Number.NaN : Date.parse(`${date}T${clock}${zone}`);
   if (Number.isNaN(milliseconds)) return undefined;
   return BigInt(milliseconds) * 1_000_000n + BigInt(fraction.padEnd(9, '0'));
-}
-
-function timeOf(event: ParsedEvent | undefined): number | bigint | undefined {
-  return parseTime(event?.fields['time']);
 }

@@ -44,6 +44,8 @@ export interface TraceHeader {
   readonly loggedClocks?:
     | ReadonlyMap<string, { readonly logged: number; readonly seen: number; readonly place: Place }>
     | undefined;
+  /** The range of the timestamps on the lines of a mapped log that are not events. Complete once the log has been read. */
+  readonly loggedTimes?: { readonly start: number; readonly end: number } | undefined;
   /** Set if the events belong to several runs, one per key. */
   readonly partition?: Partition | undefined;
   /**

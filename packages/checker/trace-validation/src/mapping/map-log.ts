@@ -9,6 +9,7 @@ import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
 import { ignoresNotice } from './journald.js';
 import type { ClockTally } from './logged-clocks.js';
+import type { TimeTally } from './logged-times.js';
 import { assertNoNestedEvent } from './nested-events.js';
 import { scopeOf } from './otlp.js';
 import { forgetCounts, instanceCounts, keyOfLine } from './partition.js';
@@ -61,9 +62,15 @@ export interface MappedLog {
  * Converts log lines to trace events. Each line is mapped by the first rule that matches it, or skipped.
  *
  * @param clocks collects the vector clocks of all lines
+ * @param times collects the timestamps of the lines that are not events
  * @throws InputError during iteration if a line lacks a field that its rule needs, or at the end if no line is an event
  */
-export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally): MappedLog {
+export function mapLog(
+  mapping: Mapping,
+  source: LogSource,
+  clocks?: ClockTally,
+  times?: TimeTally,
+): MappedLog {
   const warnings: string[] = [];
   const { layout = { format: undefined, decode: [], split: [] }, takesArrays: arraysAreRecords } = mapping;
   const reader = new RecordReader(layout, arraysAreRecords, mapping.rules);
@@ -71,7 +78,13 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
   const dropped = new Map<string, Place>();
   const files = [...(source.archives ?? []), source];
   const tallies = files.map(({ file }) => new LogTally(mapping, file, totals));
-  const log = { mapping, file: source.file, counts: source.counts ?? new Map<string, number>(), clocks };
+  const log = {
+    mapping,
+    file: source.file,
+    counts: source.counts ?? new Map<string, number>(),
+    clocks,
+    times,
+  };
   function* events(records: readonly LogRecord[], text: string): Generator<MappedLine> {
     for (const record of records) {
       let tally = tallies.findLast(({ file }) => file === record.place.file);
@@ -128,6 +141,7 @@ interface LogContext {
   readonly file: string;
   readonly counts: Map<string, number>;
   readonly clocks: ClockTally | undefined;
+  readonly times: TimeTally | undefined;
 }
 
 /** Counts a record, exactly once, and returns its event if it is one. */
@@ -158,7 +172,7 @@ function mapRecord(item: LogValue, text: string, log: LogContext, tally: LogTall
   const matched = firstMatchingRule(mapping.rules, json);
   if (matched === undefined || matched.rule.ignore) {
     if (matched?.rule.conditions.length === 0) assertNoNestedEvent(mapping.rules, json);
-    clocks?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
+    (clocks ?? log.times)?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
     if (matched?.rule.gap === true) tally.addGap(place, declaredLoss(matched.rule));
     else tally.add(item, text, matched?.rule);
     return undefined;

@@ -14,6 +14,7 @@ import { narrowOrder } from '../time-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { ClockTally } from './logged-clocks.js';
+import { TimeTally } from './logged-times.js';
 import { type LogSource, type MappedLine, type MappedLog, mapLog } from './map-log.js';
 import { applyTimeOrder } from './order-by.js';
 
@@ -25,11 +26,10 @@ import { applyTimeOrder } from './order-by.js';
  */
 export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
   checkTraceSource(source, 'readMappedLog');
-  const { header, clocks } = headerOf(mapping);
-  const log = mapLog(mapping, source, clocks);
+  const { header, log } = openLog(mapping, source);
   const events = await readEvents(mapping, source, log.batches);
   const trace = {
-    header: { ...header, dropped: [log.dropped] },
+    header,
     events,
     warnings: log.warnings,
     leftOut: log.skippedLines,
@@ -44,8 +44,7 @@ export async function readMappedLog(mapping: Mapping, source: LogSource): Promis
  * end of the log.
  */
 export function streamMappedBatches(mapping: Mapping, source: LogSource): BatchedStream {
-  const { header, clocks } = headerOf(mapping);
-  const log = mapLog(mapping, source, clocks);
+  const { header, log } = openLog(mapping, source);
   const { batches, warnings, skippedLines } = log;
   // These are not taken from batches, so that the counts of a consumer that stops end at its last event.
   async function* events(): AsyncGenerator<TraceEvent> {
@@ -55,7 +54,7 @@ export function streamMappedBatches(mapping: Mapping, source: LogSource): Batche
     reader.finish();
   }
   return {
-    header: { ...header, dropped: [log.dropped] },
+    header,
     warnings,
     leftOut: skippedLines,
     events: events(),
@@ -66,14 +65,14 @@ export function streamMappedBatches(mapping: Mapping, source: LogSource): Batche
   };
 }
 
-/** The header of one log. With vector clocks, it has the clocks of the lines that `clocks` has seen so far. */
-function headerOf({ header, rules }: Mapping): {
-  readonly header: TraceHeader;
-  readonly clocks?: ClockTally;
-} {
-  if (!hasClocks(header.order)) return { header };
-  const clocks = new ClockTally(rules);
-  return { header: { ...header, loggedClocks: clocks.entries }, clocks };
+/** The header has the clocks or the timestamps of the lines that have been read so far. */
+function openLog(mapping: Mapping, source: LogSource): { header: TraceHeader; log: MappedLog } {
+  const { header, rules } = mapping;
+  const clocks = hasClocks(header.order) ? new ClockTally(rules) : undefined;
+  const times = header.order === 'interval' ? new TimeTally(rules) : undefined;
+  const log = mapLog(mapping, source, clocks, times);
+  const logged = clocks ? { loggedClocks: clocks.entries } : times && { loggedTimes: times.range };
+  return { header: { ...header, ...logged, dropped: [log.dropped] }, log };
 }
 
 async function* readBatches(

@@ -134,9 +134,11 @@ function sourceLocation({ header: { place }, events }: Trace): Place {
 
 /** Headers with different keys cannot be joined. */
 export function joinKey(header: TraceHeader): string {
-  const { spec, order, byTime, constants } = header;
+  const { spec, order, byTime, constants, meta } = header;
+  // Each configuration of a replicated log is a run of its own.
+  const configuration: unknown = spec === 'ReplicatedLog' && Object(meta).configuration;
   const values = [...constants.keys()].toSorted().map((name) => [name, constantText(header, name)]);
-  return JSON.stringify([spec, byTime ? 'time' : hasClocks(order) || order, values]);
+  return JSON.stringify([spec, byTime ? 'time' : hasClocks(order) || order, values, configuration]);
 }
 
 function checkAgreement(first: TraceHeader, part: TraceHeader): void {
@@ -197,7 +199,7 @@ function joinInit(traces: readonly Trace[]): Observation {
   return joined;
 }
 
-function contradicts(a: Pattern | undefined, b: Pattern): boolean {
+export function contradicts(a: Pattern | undefined, b: Pattern): boolean {
   return a !== undefined && mergePatterns(a, b) === undefined;
 }
 

@@ -54,7 +54,8 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     if (runs.length > 1 && !separately)
       parts.push(...sources.flatMap((source) => partOf(source, result) ?? []));
   }
-  for (const conflict of await findConflicts(parts, customModel, options)) {
+  const { conflicts, hasUnjoined } = await findConflicts(parts, customModel, options);
+  for (const conflict of conflicts) {
     const { reason } = conflict;
     const file = nameOf(conflict.files);
     const text = `${file}: inconclusive: ${reason}\n${describe(file, conflict.together).text}`;
@@ -66,6 +67,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     if (!json) console.log(text);
   }
   const checklist = new Checklist();
+  if (hasUnjoined) checklist.remark({ kind: 'comparison', name: 'the files as one run' }, 'unjoined-files');
   const results: object[] = [];
   const amended = checked.map((entry) => ({ ...entry, conclusion: suite.conclude(entry.file, options) }));
   for (const { file, conclusion, fields } of amended) {

@@ -11,6 +11,7 @@ export interface Part extends HistoryFile {
   readonly writers: Set<string>;
   readonly start: number;
   readonly end: number;
+  readonly eventCount: number;
 }
 
 type Outcome = 'linearizable' | 'not linearizable' | 'inconclusive';
@@ -27,11 +28,12 @@ function outcomeOf(result: HistoryResult | InputError): Outcome {
   return type === 'linearizable' ? type : type === 'not-linearizable' ? 'not linearizable' : 'inconclusive';
 }
 
-/** Undefined if the file has no usable timestamps, which a joint reading needs. */
+/** Undefined if the file has no timestamps, so that nothing relates it to the others. */
 export function partOf(source: HistoryFile, result: HistoryResult): Part | undefined {
   const { events, timeRange } = result.history;
   const writers = new Set(events.flatMap(({ process }) => (process === 'nemesis' ? [] : String(process))));
-  return timeRange && { ...source, ...timeRange, writers, model: result.model, outcome: outcomeOf(result) };
+  const known = { writers, eventCount: events.length, model: result.model, outcome: outcomeOf(result) };
+  return timeRange && { ...source, ...timeRange, ...known };
 }
 
 /** Many independent runs that overlap are one history with a huge search, whose states also grow with their number. */
@@ -41,12 +43,14 @@ export async function findConflicts(
   parts: readonly Part[],
   customModel: Model | undefined,
   options: HistoryOptions,
-): Promise<readonly Conflict[]> {
-  if (parts.length < 2) return [];
-  const { possibleRuns } = await import('@synod/trace-validation/internal');
-  const spans = parts.map((part) => ({ ...part, key: '', named: new Set<string>(), hasClocks: false }));
+): Promise<{ readonly conflicts: readonly Conflict[]; readonly hasUnjoined: boolean }> {
+  if (parts.length < 2) return { conflicts: [], hasUnjoined: false };
+  const { possibleRuns, unjoinedParts } = await import('@synod/trace-validation/internal');
+  const shared = { key: '', named: new Set<string>(), hasClocks: false, header: { init: new Map() } };
+  const spans = parts.map((part) => ({ ...part, ...shared }));
   const runs: (readonly Part[])[] = [...possibleRuns(spans)];
   const conflicts: Conflict[] = [];
+  const joined = new Set<string>();
   for (const run of runs) {
     const { maxConfigurations = Math.min(1_000_000, Math.ceil(sharedConfigurations / run.length ** 2)) } =
       options;
@@ -57,6 +61,7 @@ export async function findConflicts(
       runs.push(...byModel.filter(({ length }) => length > 1));
       continue;
     }
+    for (const { file } of run) joined.add(file);
     const outcomes = new Set(run.map(({ outcome }) => outcome));
     const apart = (['not linearizable', 'inconclusive'] as const).find((outcome) => outcomes.has(outcome));
     if (outcomeOf(together) === (apart ?? 'linearizable')) continue;
@@ -64,5 +69,5 @@ export async function findConflicts(
     const reason = `these files may be one run. Separately, they are ${apart ?? 'linearizable'}. Together, they are ${outcomeOf(together)}${cause}. Pass --together if they are one run, or else --separately`;
     conflicts.push({ files: run.map(({ file }) => file), reason, together });
   }
-  return conflicts;
+  return { conflicts, hasUnjoined: unjoinedParts(spans, joined).length > 0 };
 }

@@ -32,7 +32,7 @@ export async function readFiles(
   for (const { file, text = await readInputText(file) } of files) {
     const history = inFile(file, () => readHistory(text, { independent }));
     if (files.length === 1) return { history, fileOf: () => file };
-    if (history.timeRange === undefined) {
+    if (history.timeRange === undefined || history.unusedFields?.some(({ field }) => field === 'time')) {
       const message =
         'to be merged with other files, each event needs a "time" that never decreases in its process';
       throw new InputError('syntax', message, { file });

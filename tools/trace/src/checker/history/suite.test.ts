@@ -98,6 +98,25 @@ describe('the files of concurrent clients', () => {
     expect(console.log).toHaveBeenCalledWith(expect.stringMatching(text));
   });
 
+  it('are inconclusive if they overlap, but a clock steps back', async () => {
+    const stepped = client(1, [1, 2, 8, 7]);
+    expect(await check([stepped, client(2, inner)], { deny: [] })).toBe('2');
+    expect(console.log).toHaveBeenCalledWith(expect.stringMatching(/never decreases.*--separately/));
+    expect(await check([stepped, client(2, [9, 10, 11, 12])], { deny: [] })).toBe('0 unused-timestamps');
+  });
+
+  it.each([
+    ['the same process at the same time', client(1, inner), {}, true],
+    ['another process later', client(2, [9, 10, 11, 12]), {}, true],
+    ['the same process later', client(1, [9, 10, 11, 12]), {}, false],
+    ['a file that is joined', client(2, inner, 'other'), {}, false],
+    ['--separately', client(1, inner), { separately: true }, false],
+  ])('have a line about scope with %s', async (_, other, options, isListed) => {
+    expect(await check([client(1, outer), other], options)).toBe('0');
+    const lines = vi.mocked(console.log).mock.calls.filter(([line]) => line.includes('a run of its own'));
+    expect(lines).toHaveLength(isListed ? 1 : 0);
+  });
+
   it('are compared beside the file of another kind of object', async () => {
     const queue = ['enqueue', 'dequeue'].flatMap((f) =>
       ['invoke', 'ok'].map((type) => ({ type, f, value: 1 })),
