@@ -20,10 +20,7 @@ export function handoverConflict(history: History): string | undefined {
   return undefined;
 }
 
-/**
- * A successor starts with a Configure at a slot that another group has reached. A shard has its own earlier slots.
- * Successors are left out if each has a predecessor that ends just before it, because that explains the handover.
- */
+/** A successor starts with a Configure at a slot that another group has reached. A shard has its own earlier slots. */
 function likelySuccessors({ run, configurations }: History): ReadonlySet<number> {
   const ranges = new Map<number, { readonly first: number; readonly last: number }>();
   for (const line of run.firstLines()) {
@@ -32,14 +29,11 @@ function likelySuccessors({ run, configurations }: History): ReadonlySet<number>
     const { first = slot, last = slot } = ranges.get(line.groupId) ?? {};
     ranges.set(line.groupId, { first: Math.min(first, slot), last: Math.max(last, slot) });
   }
-  const byStart = new Map<number, number[]>();
+  const successors = new Set<number>();
   for (const [groupId, own] of ranges) {
     const start = configurations.of({ groupId }).changes[0]?.start ?? Infinity;
     if (own.first >= start && ranges.values().some(({ first, last }) => first < start && last + 1 >= start))
-      byStart.getOrInsert(start, []).push(groupId);
+      successors.add(groupId);
   }
-  const byEnd = Map.groupBy(ranges.values(), ({ last }) => last);
-  return new Set(
-    [...byStart].flatMap(([start, ids]) => (ids.length > (byEnd.get(start - 1)?.length ?? 0) ? ids : [])),
-  );
+  return successors;
 }

@@ -54,7 +54,6 @@ it.each([{ OneLog: 'true' }, { ...oneLog, Waived: ['GroupsAgree'] }])('refuses %
   expect((await check(trace(faulty, constants))).verdict).toBe('could not tell');
 });
 
-const shard = `${decides('k', 'ab', 1, 'z')}; ${decides('k', 'ab', 2, 'z')}`;
 const rival = `${decides('g', 'ab', 2, 'x')}; ${successor}`;
 
 it.each([
@@ -66,14 +65,6 @@ it.each([
   ['declared shards', false, rival, { OneLog: false }],
   ['shards', false, decides('h', 'ab', 1, 'y'), {}],
   ['shards beside a handover', false, `${decides('k', 'ab', 1, 'z')}; ${successor}`, {}],
-  ['a longer shard beside a handover', false, `${shard}; ${successor}`, {}],
-  ['a shard beside a decision after the handover', true, `${shard}; ${rival}`, {}],
-  [
-    'two shards that hand over',
-    false,
-    `${decides('m', 'ab', 1, 'z')}; ${successor}; Configure f 2 f,i,j k; ${decides('k', 'fi', 2, 'z')}`,
-    {},
-  ],
   ['shards with their own members', false, `Configure c 1 c,d,e h; ${decides('h', 'cd', 1, 'y')}`, {}],
   ['shards with their own slots', false, `Configure c 100 c,d,e h; ${decides('h', 'cd', 100, 'y')}`, {}],
   ['a shard that changes members', false, `${decides('h', 'ab', 1, 'z')}; ${rival}`, {}],
