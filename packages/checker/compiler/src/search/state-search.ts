@@ -44,6 +44,7 @@ export abstract class StateSearch implements StateSink {
   readonly #cacheBudget: CacheBudget;
   readonly #keepsStates: boolean;
   readonly #valueBytes: (() => number) | undefined;
+  readonly #sampleSize: number;
   readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
 
@@ -53,6 +54,7 @@ export abstract class StateSearch implements StateSink {
     this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
     this.#keepsStates = options.keepStates === true || model.hasEffects === true;
     this.#valueBytes = options.valueBytes;
+    this.#sampleSize = options.sampleSize ?? 0;
     const keys = stateKeys(this.engine);
     this.seen = new SeenSet(keys.layout);
     this.witnesses =
@@ -175,6 +177,7 @@ export abstract class StateSearch implements StateSink {
       ...(typeof end !== 'string' && end.reason.type === 'memory' && { memoryLimit: end.reason.limit }),
       ...(engine.actionPaths && { actionSteps: Array.from(this.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
+      ...(end === 'complete' && this.#sampleSize > 0 && { sample: this.sample(this.#sampleSize) }),
       ...tlcRuntime?.resultFields,
       // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
       ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),

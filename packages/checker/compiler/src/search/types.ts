@@ -40,6 +40,8 @@ export interface EngineExploration {
   readonly left?: number;
   /** The names of the temporal properties that the search has already decided: those that read `TLCGet("queue")`. */
   readonly judged?: readonly string[];
+  /** With the option `sampleSize`: states from all levels of a complete search. */
+  readonly sample?: readonly PathState[] | undefined;
   /** The names of the `Engine.probes` that a state or a step violates. Absent unless all of them were decided. */
   readonly witnessed?: ReadonlySet<string> | undefined;
   /** After a complete search: whether each of `Engine.possibilities` has a witness, or the reason why that is unknown. */
@@ -123,6 +125,8 @@ export interface EngineExploreOptions extends TimeLimit {
   readonly onPartialGraph?: ((graph: ExploredGraph) => boolean) | undefined;
   /** Provides `queued`, `furthest` and `highest`, which keep the states in memory. A model with side effects always has them. */
   readonly keepStates?: boolean;
+  /** The most states to return in `sample`. */
+  readonly sampleSize?: number | undefined;
   /** Stops the search once it has found more states than this. */
   readonly limit?: number;
   /** The memory limit for the seen set and its values, in bytes. It also scales the caches. The default is half of the machine's memory. */
