@@ -27,7 +27,11 @@ function adapterOf(accepts) {
   let state = { n: 0 };
   return {
     reset: () => void (state = { n: 0 }),
-    step: (_, params) => accepts(params) && (state = { n: 1 }) !== undefined,
+    step(_, params) {
+      if (!accepts(params)) return false;
+      state = { n: 1 };
+      return true;
+    },
     observe: () => state,
     snapshot: () => state,
   };

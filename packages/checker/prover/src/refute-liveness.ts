@@ -36,7 +36,8 @@ export async function refuteLiveness(
     cfg.constants[name] !== modelValue(name) && !theory.constants.some((constant) => constant.name === name);
   const assigned = [...Object.keys(cfg.constants), ...cfg.substitutions.map(({ constant }) => constant)];
   if (assigned.some(isReplaced) || modules.values().some(mayWriteFiles)) return undefined;
-  const [specification, property] = [premises.map(textOf).join(' /\\ '), textOf(theorem)];
+  const specification = premises.map(textOf).join(' /\\ ');
+  const property = textOf(theorem);
   const behaviour = specification === '' ? {} : { specification, init: undefined, next: undefined };
   const checks = { properties: [property], invariants: [], postconditions: [], possible: [] };
   const config = {

@@ -118,7 +118,8 @@ async function withJointReadings(
   for (const run of runs) {
     const own = run.flatMap(({ path }) => byFile.get(path) ?? []);
     if (own.length === 0) continue;
-    const [worst, together] = [worstOf(own), await validateTogether(run, context)];
+    const worst = worstOf(own);
+    const together = await validateTogether(run, context);
     if (worst.verdict === together.verdict) replaced.set(worst, [withDoubtsOf(together, worst, own)]);
     else
       for (const report of own)

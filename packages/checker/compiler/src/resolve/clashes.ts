@@ -47,7 +47,8 @@ const imports = (scope: Scope | undefined, other: Scope): boolean =>
 
 /** Whether two definitions have the same syntax tree, and so have all those that they use. */
 function isSame(left: Entity | undefined, right: Entity | undefined, assumed = new Set<Entity>()): boolean {
-  const [a, b] = [substitutedName(left), substitutedName(right)];
+  const a = substitutedName(left);
+  const b = substitutedName(right);
   if (a === b || (a !== undefined && assumed.has(a))) return true;
   if (a === undefined || b === undefined || !('definition' in a && 'definition' in b)) return false;
   const [first, second] = [a, b].map(({ definition: { parameters, body } }) =>

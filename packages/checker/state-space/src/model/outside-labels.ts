@@ -41,7 +41,8 @@ export function outsideLabels(
 
 /** The keys and the values of a state's functions, records and tuples, at any depth. */
 function contentsOf(state: readonly TlaValue[]): Record<'keys' | 'values', ReadonlySet<TlaValue>> {
-  const [keys, values] = [new Set<TlaValue>(), new Set(state)];
+  const keys = new Set<TlaValue>();
+  const values = new Set(state);
   for (const value of values) {
     if (typeof value !== 'object' || value instanceof TlaSet) continue;
     const entries = entriesOf(value);

@@ -37,7 +37,8 @@ export function* eventsOf(logs: Logs, route: Route): Generator<TraceEvent, undef
  */
 export function* legOf(logs: Logs, process: string, cut: Map<string, number>): Generator<TraceEvent> {
   const nextOf = (name: string): TraceEvent | undefined => {
-    const [log, index] = [logs.get(name) ?? [], cut.get(name) ?? 0];
+    const log = logs.get(name) ?? [];
+    const index = cut.get(name) ?? 0;
     return index < log.length ? log.at(index) : undefined;
   };
   const causeOf = ({ process: own, clock }: TraceEvent): TraceEvent | undefined => {
