@@ -25,6 +25,9 @@ async function resultFor(name: string, { generated }: Outcome): Promise<object> 
     '--json',
     '--allow',
     'random-choice',
+    // TLC takes a VIEW on trust.
+    '--allow',
+    'hidden-variable',
   ];
   const { status, stdout, stderr } = await synod(args, { cwd: dir });
   if (status === 2) return { status, refusal: stderr };
