@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export type { CheckKind, Unchecked } from '@synod/checklist/internal';
+export type { Allowance, CheckKind, Unchecked } from '@synod/checklist/internal';
 export type { TraceReport } from '@synod/trace-validation/internal';
 export type { ValidateTracesOptions } from './options.js';
 export type { ShardReport, SkippedFile, ValidateTracesResult } from './result.js';

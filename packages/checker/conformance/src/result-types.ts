@@ -1,6 +1,6 @@
 // Parts of results, exported only so that a user's declaration files can name them.
 
-export type { CheckKind, Unchecked } from '@synod/checklist/internal';
+export type { Allowance, CheckKind, Unchecked } from '@synod/checklist/internal';
 export type { AnyState } from '@synod/model-testing/internal';
 export type {
   CoarseLabels,

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export type { CheckKind, Unchecked } from '@synod/checklist/internal';
 export {
   type Limits,
   type Linearizable,

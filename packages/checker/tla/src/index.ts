@@ -5,6 +5,7 @@
  */
 
 export type { Substitution } from './config/constants.js';
+export type { Directive } from './config/directives.js';
 export { assertExactExport, type Config, parseConfig } from './config/parser.js';
 export { type DotValuesHandler, type DotValuesOptions, readDot, readDotValues } from './dot/read.js';
 export type { DotEdgeKind } from './dot/statement.js';
