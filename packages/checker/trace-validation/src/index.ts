@@ -127,8 +127,8 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './run/report-run.js';
-export type { SearchContext } from './run/validate.js';
-export { type RunValidation, type Validation, validateTrace } from './run/validate.js';
+export type { RunValidation, SearchContext, Validation } from './run/validate.js';
+export { validateTrace } from './run/validate-trace.js';
 export {
   checkSafety,
   heldInvariants,

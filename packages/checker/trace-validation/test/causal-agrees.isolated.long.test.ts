@@ -5,7 +5,7 @@ import { random, runs } from '../../tla/fuzz/random.js';
 import type { TraceReport } from '../src/report/report.js';
 import { reportInMemory } from '../src/run/check-trace.js';
 import { reportRun } from '../src/run/report-run.js';
-import { validateTrace } from '../src/run/validate.js';
+import { validateTrace } from '../src/run/validate-trace.js';
 import type { TraceEvent } from '../src/trace.js';
 import { randomRun, randomSpecification } from './oracle/generated-runs.js';
 import { chance } from './oracle/random.js';

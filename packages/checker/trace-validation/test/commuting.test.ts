@@ -1,7 +1,7 @@
 import { explore } from '@synod/spec';
 import { graphSpace, modelSpace } from '@synod/state-space/internal';
 import { describe, expect, it } from 'vitest';
-import { validateTrace } from '../src/run/validate.js';
+import { validateTrace } from '../src/run/validate-trace.js';
 import type { Trace, TraceEvent } from '../src/trace.js';
 import { ticks } from './ticks.js';
 

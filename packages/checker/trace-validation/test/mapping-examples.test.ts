@@ -4,7 +4,8 @@ import { graphSpace, readGraph } from '@synod/state-space/internal';
 import { describe, expect, it } from 'vitest';
 import { readMapping } from '../src/mapping/compile.js';
 import { readMappedLog } from '../src/mapping/read-log.js';
-import { type Validation, validateTrace } from '../src/run/validate.js';
+import type { Validation } from '../src/run/validate.js';
+import { validateTrace } from '../src/run/validate-trace.js';
 
 const dir = resolve(import.meta.dirname, '../../../../examples/logs');
 const file = (name: string): string => readFileSync(join(dir, name), 'utf8');

@@ -8,7 +8,7 @@ import { joinTraces } from '../src/read/join.js';
 import type { TraceReport } from '../src/report/report.js';
 import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import type { ReportOptions } from '../src/run/report-run.js';
-import { validateTrace } from '../src/run/validate.js';
+import { validateTrace } from '../src/run/validate-trace.js';
 import { divergenceText } from '../src/text/divergence.js';
 import { headline } from '../src/text/headline.js';
 import { log, mapping, rejectionOf, traced } from './mapping-log.js';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { mapping } from '../../test/mapping-log.js';
 import { ticks } from '../../test/ticks.js';
 import { readMappedLog } from '../mapping/read-log.js';
-import { validateTrace } from '../run/validate.js';
+import { validateTrace } from '../run/validate-trace.js';
 import { corruptLineReason } from './inconclusive.js';
 
 const space = graphSpace(explore(ticks(['a'], 3)).graph, { parameters: true });

@@ -4,7 +4,7 @@ import { modelValue, set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/ticks-trace.js';
-import { validateTrace } from '../run/validate.js';
+import { validateTrace } from '../run/validate-trace.js';
 import { explainTrace } from './explain.js';
 import { boundHint, outOfBoundsReason } from './inconclusive.js';
 

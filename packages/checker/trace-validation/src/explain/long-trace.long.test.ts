@@ -3,7 +3,7 @@ import { graphSpace } from '@synod/state-space/internal';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/ticks-trace.js';
-import { validateTrace } from '../run/validate.js';
+import { validateTrace } from '../run/validate-trace.js';
 import { divergenceText } from '../text/divergence.js';
 import type { Trace } from '../trace.js';
 import { explainTrace } from './explain.js';

@@ -3,7 +3,7 @@ import { graphSpace, modelSpace, type StateSpace } from '@synod/state-space/inte
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/ticks-trace.js';
-import { validateTrace } from './validate.js';
+import { validateTrace } from './validate-trace.js';
 
 const system = ticks(['a', 'b'], 3);
 const formals = new Map(system.actions.map(({ name }) => [name, ['p']]));

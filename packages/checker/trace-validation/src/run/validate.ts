@@ -15,7 +15,7 @@ import {
   spaceName,
 } from '../search/bind.js';
 import { Matcher } from '../search/matcher.js';
-import { checkSearchOptions, type WatchedOptions } from '../search/options.js';
+import { type WatchedOptions } from '../search/options.js';
 import { maximalCuts, searchPartial } from '../search/partial/partial-order.js';
 import type { PartiallyOrderedEvents } from '../search/partial/partial-order-successors.js';
 import {
@@ -67,22 +67,7 @@ export interface SearchContext {
   walk(cut: Cut, maxSteps?: number, end?: number): Walk | undefined;
 }
 
-/**
- * Checks whether a trace is a behaviour of a specification. It considers every state and every consistent cut of the
- * trace, so the result does not depend on the search order. If a causal trace diverges, the result is that of a
- * totally ordered copy: the pass that fails.
- *
- * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the result depends on
- * transition labels that do not identify an action; `limit` if a limit is reached
- */
-export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
-  const ignored = checkSearchOptions(options, 'validateTrace');
-  const validation = validateRun({ trace, space }, options);
-  if (!validation.outcome.conforms) return validation;
-  return { ...validation, warnings: [...validation.warnings, ...ignored] };
-}
-
-/** {@link validateTrace} for any run. */
+/** Validates any run. For a causal one, it makes only the passes. */
 export function validateRun(run: Run, options: SearchOptions): RunValidation {
   const { trace, space } = run;
   assertSingleRun(trace.header, 'validateTrace');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { modelOfText, traceOfLines } from '../../test/text-model.js';
-import { validateTrace } from '../run/validate.js';
+import { validateTrace } from '../run/validate-trace.js';
 
 const { space } = await modelOfText(
   String.raw`---- MODULE Mutex ----

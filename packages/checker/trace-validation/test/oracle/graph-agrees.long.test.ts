@@ -2,7 +2,7 @@ import { graphSpace } from '@synod/state-space/internal';
 import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
 import { readTrace } from '../../src/read/parser.js';
-import { validateTrace } from '../../src/run/validate.js';
+import { validateTrace } from '../../src/run/validate-trace.js';
 import { bruteForce } from './brute-force.js';
 import { type Draft, linesOfDraft } from './draft.js';
 import { jobs } from './jobs.js';

@@ -5,7 +5,8 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../../test/ticks.js';
 import { ticksTrace } from '../../../test/ticks-trace.js';
-import { type Validation, validateTrace } from '../../run/validate.js';
+import type { Validation } from '../../run/validate.js';
+import { validateTrace } from '../../run/validate-trace.js';
 
 const names = ['a', 'b', 'c'];
 const system = ticks(names, 3);

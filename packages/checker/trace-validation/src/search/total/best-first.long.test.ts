@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../../test/ticks.js';
 import { ticksTrace } from '../../../test/ticks-trace.js';
-import { validateTrace } from '../../run/validate.js';
+import { validateTrace } from '../../run/validate-trace.js';
 
 const names = ['a', 'b', 'c'];
 const actions = ['Tick', 'Strike', 'Meet'];
