@@ -66,12 +66,10 @@ it('a node with a new disk joins the configuration that added it, even if it sta
   await expect(reconfigurationTick(waiting, probe)).rejects.toMatchObject({ code: 'transport' });
 });
 
-it('the deletion of old logs can be awaited, and is no longer throttled once the node is stopping', async () => {
+it('the deletion of old logs can be awaited', async () => {
   const state = leaderless();
   let finish = (): void => {};
-  let isUrgent: (() => boolean) | undefined;
-  const removeLogsBefore: ReconfigurationState['disk']['removeLogsBefore'] = (_, urgent) => {
-    isUrgent = urgent;
+  const removeLogsBefore: ReconfigurationState['disk']['removeLogsBefore'] = () => {
     return new Promise((resolve) => {
       finish = resolve;
     });
@@ -87,9 +85,6 @@ it('the deletion of old logs can be awaited, and is no longer throttled once the
   const pendingCheck = reconfigurationTick(state, removedAt(0));
   const later = new Promise((resolve) => void setImmediate(() => resolve('later')));
   expect(await Promise.race([state.pendingPurge, later])).toBe('later');
-  expect(isUrgent?.()).toBe(false);
-  state.isStopped = true;
-  expect(isUrgent?.()).toBe(true);
   finish();
   await Promise.all([state.pendingPurge, pendingCheck]);
 });

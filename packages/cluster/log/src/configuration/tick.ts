@@ -43,15 +43,12 @@ export async function reconfigurationTick(
   if (state.checks % movedProbeChecks === 1) await findMovedPeers(state);
 }
 
-/**
- * Stops the member instances of earlier configurations and deletes their logs. Deletion is throttled, except during
- * shutdown, because shutdown waits for it to finish.
- */
+/** Stops the member instances of earlier configurations and deletes their logs. */
 async function removeOldLogs(state: ReconfigurationState): Promise<void> {
   const { current, retiring, replayed: replayedLogs, disk } = state;
   for (const old of retiring.splice(0)) await old.stop();
   for (const log of replayedLogs.splice(0)) await log.close();
-  if (current.configuration > 1) await disk.removeLogsBefore(current.configuration, () => state.isStopped);
+  if (current.configuration > 1) await disk.removeLogsBefore(current.configuration);
 }
 
 /**

@@ -7,7 +7,6 @@ import { type ConfigurationStart, parseConfigurationStart } from '../configurati
 import type { MemoryLogDisk } from '../memory-store.js';
 import type { LogStore } from '../store.js';
 import { type InitialRecords, type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
-import { removeFile } from './purge.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
 import { type Fields, framedJson, markerVersion, parseJson } from './segment.js';
 
@@ -27,12 +26,8 @@ export interface MemberDisk {
   open(number: number, cluster: Cluster, first?: InitialRecords): Promise<LogStore>;
   /** Opens a sealed log (one that a reconfiguration has ended) for replay. */
   openSealed(number: number): Promise<LogStore>;
-  /**
-   * Removes the logs of all configurations before `number`.
-   *
-   * @param isUrgent whether to remove them immediately instead of gradually
-   */
-  removeLogsBefore(number: number, isUrgent?: () => boolean): Promise<void>;
+  /** Removes the logs of all configurations before `number`. */
+  removeLogsBefore(number: number): Promise<void>;
   /** The free space in bytes, or undefined if it is unknown. */
   freeBytes(): Promise<number | undefined>;
   /** The identity of this data directory, for a node that is waiting to join a cluster. */
@@ -74,15 +69,12 @@ export function openMemberDisk(
 ): MemberDisk {
   const logDirOf = (number: number): LogDirectory => ({ disk, folder: logDirectoryOf(dataDir, number) });
   const joiningDir = join(dataDir, 'joining');
-  const openedLogs = new Map<number, LogStorage>();
-  const openIn = async (
+  const openIn = (
     configuration: number,
     options: Pick<LogStorageOptions, 'cluster' | 'first' | 'hasEnded'>,
   ): Promise<LogStorage> => {
     const { folder } = logDirOf(configuration);
-    const store = await openLogStorage({ ...options, folder, node, configuration, disk });
-    openedLogs.set(configuration, store);
-    return store;
+    return openLogStorage({ ...options, folder, node, configuration, disk });
   };
   return {
     async latest() {
@@ -103,16 +95,14 @@ export function openMemberDisk(
       return store;
     },
     openSealed: (number) => openIn(number, { cluster: clusterOf([node], { name }), hasEnded: true }),
-    async removeLogsBefore(current, isUrgent = () => false) {
+    async removeLogsBefore(current) {
       for (const number of await listConfigurations(dataDir, disk)) {
         if (number >= current) return;
         const logDir = logDirOf(number);
         const { last } = await listLogFiles(logDir);
         const old = await listFileNames(logDir);
         if (number === 1) await writeDowngradeGuard(logDir, last + 1);
-        // `isRead` is true while one of the log's snapshots is being read.
-        const shouldRemoveImmediately = (): boolean => isUrgent() || openedLogs.get(number)?.isRead === true;
-        for (const file of old) await removeFile(logDir, file, shouldRemoveImmediately);
+        for (const file of old) await disk.remove(join(logDir.folder, file));
       }
     },
     freeBytes: async () => disk.free?.(dataDir),

@@ -61,8 +61,6 @@ export interface LogStorage extends LogStore {
    * The size in bytes of the WAL that a restart would replay. It shrinks when the log is compacted after a snapshot.
    */
   readonly size: number;
-  /** Whether one of its snapshots is being read. A read may continue after the storage is closed. */
-  readonly isRead: boolean;
 }
 
 /**
@@ -152,9 +150,6 @@ async function open(
     readSnapshot: () => snapshots.read(),
     get size() {
       return wal.size;
-    },
-    get isRead() {
-      return snapshots.hasReaders;
     },
     close: () => closeInOrder(snapshots, wal).finally(() => closeInOrder(purger, { close: release })),
   };

@@ -1,8 +1,7 @@
-import { linkSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { constants, linkSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { clusterOf } from '@synod/roles';
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { type LogDisk, nodeDisk } from '@synod/runtime/internal';
@@ -64,16 +63,6 @@ test('the latest snapshot is kept until the rename of the next one is durable', 
   await second?.close();
   await storage.close();
   expect(await disk.list('data')).toEqual(['segment.1', 'snapshot.7']);
-});
-
-test('a log counts as being read only while a snapshot is open, even after the log is closed', async () => {
-  const storage = await openOn(memoryDisk());
-  await takeSnapshot(storage, 1, Uint8Array.of(1));
-  const snapshot = await storage.readSnapshot();
-  await storage.close();
-  expect(storage.isRead).toBe(true);
-  await snapshot?.close();
-  expect(storage.isRead).toBe(false);
 });
 
 test('a discarded snapshot is closed only after its pending writes', async () => {
@@ -175,17 +164,10 @@ describe('a large snapshot that is removed while its file is in use', () => {
     expect(statSync(copy).size).toBe(size);
   });
 
-  test('stays intact for another process that is copying it', { tags: 'optional' }, async ({ skip }) => {
-    const file = await open(join(dir, 'snapshot.3'));
+  test('stays intact for a copy that leaves no access time, as on a noatime mount', async () => {
+    const file = await open(join(dir, 'snapshot.3'), constants.O_RDONLY | constants.O_NOATIME);
     try {
-      const readUpdatesAccessTime = async (): Promise<boolean> => {
-        await file.read(Buffer.alloc(1), 0, 1, 0);
-        const { atimeMs, mtimeMs } = await file.stat();
-        return atimeMs > mtimeMs;
-      };
-      // File timestamps may have a granularity of several milliseconds.
-      for (let attempts = 0; !(await readUpdatesAccessTime()) && attempts < 50; attempts++) await sleep(10);
-      skip(!(await readUpdatesAccessTime()), 'this file system does not record access times');
+      await file.read(Buffer.alloc(1), 0, 1, 0);
       const { size } = await file.stat();
       await replace();
       expect((await file.stat()).size).toBe(size);

@@ -14,8 +14,6 @@ export interface SnapshotStore {
   read(): Promise<StoredSnapshot | undefined>;
   /** Whether this snapshot must stay intact: it is or will be the latest one, or it is being read. */
   isNeeded(number: number): boolean;
-  /** Whether any snapshot is being read. */
-  readonly hasReaders: boolean;
   /** Waits for a commit in progress and prevents further ones, because another process may soon own the directory. */
   close(): Promise<void>;
 }
@@ -85,9 +83,6 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
       ),
     isNeeded: (number) =>
       number >= (latest?.number ?? 0) || [...readers].some((reader) => reader.number === number),
-    get hasReaders() {
-      return readers.size > 0;
-    },
     async close() {
       isClosed = true;
       await commits.run(async () => {}).catch(() => {});

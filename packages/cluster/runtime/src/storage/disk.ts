@@ -16,11 +16,6 @@ export interface DiskFile {
 export interface DiskReader {
   /** The file size in bytes. */
   readonly size: number;
-  /**
-   * Whether the file may be in use elsewhere: the file has another hard link, or another program has read it since it
-   * was written. Optional.
-   */
-  readonly isShared?: boolean;
   /** The time of the last write, in milliseconds since the Unix epoch. Optional. */
   readonly written?: number;
   /** Reads `length` bytes at `position`, or fewer at the end of the file. */

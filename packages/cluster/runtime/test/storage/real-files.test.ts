@@ -73,31 +73,6 @@ test.runIf(process.platform === 'linux')('a data directory that cannot be create
 });
 
 test.runIf(process.platform === 'linux')(
-  'a file counts as shared only once another program reads it',
-  { tags: 'optional' },
-  async ({ skip }) => {
-    const file = `${dir.replace(/nodes.*/, '')}file`;
-    const isShared = async (): Promise<boolean | undefined> => {
-      const reader = await nodeDisk.openToRead(file);
-      await reader?.read(0, 1);
-      await reader?.close();
-      return reader?.isShared;
-    };
-    writeFileSync(file, 'x');
-    // File timestamps are coarse.
-    await new Promise((resolve) => void setTimeout(resolve, 20));
-    expect([await isShared(), await isShared()]).toEqual([false, false]);
-    // This is how a member reads its segments at startup.
-    await nodeDisk.read(file);
-    expect(await isShared()).toBe(false);
-    readFileSync(file);
-    const { atimeMs, mtimeMs } = statSync(file);
-    skip(atimeMs <= mtimeMs, 'this file system does not record access times');
-    expect(await isShared()).toBe(true);
-  },
-);
-
-test.runIf(process.platform === 'linux')(
   'new directories are made durable, even after a failed sync',
   async () => {
     const synced: string[] = [];
