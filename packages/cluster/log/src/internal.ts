@@ -23,10 +23,10 @@ export {
   bootstrapLog,
   type ForcedRecovery,
   forceNewCluster,
-  recoveryIndexGap,
 } from './storage/bootstrap.js';
 export { inspectLogs, type StoredLog } from './storage/inspect.js';
 export { logDirectoryOf, restoringDirectoryName } from './storage/member-disk.js';
 export { type LogStorage, openLogStorage } from './storage/open.js';
+export { fixedRecoveryGap, recoveryGap } from './storage/recovery-gap.js';
 export type { SnapshotWriter } from './store.js';
 export { ApplicationRecords } from './trace/application-records.js';

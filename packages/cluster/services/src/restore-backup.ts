@@ -1,5 +1,5 @@
 import type { Backup } from '@synod/log';
-import { openBackup, recoveryIndexGap } from '@synod/log/internal';
+import { openBackup, recoveryGap } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import { formatValue, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { bootstrapAtomically, type InitialState } from './bootstrap-directory.js';
@@ -11,6 +11,8 @@ import { createApplication, type StateMachine } from './state/application.js';
 import { isEmptied, keepsState } from './state/image-content.js';
 import { createStateMachine, restoreMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
+import type { State } from './store/state.js';
+import { stateQuery } from './store/state-machine.js';
 
 /** The first member of a cluster that is restored from a backup. */
 export interface RestoreOptions {
@@ -75,7 +77,7 @@ async function restoreAndCompare(
   create: () => StateMachine,
   backup: Backup,
   { startFrom }: RestoreOptions,
-): Promise<InitialState> {
+): Promise<InitialState & { readonly revision?: number }> {
   const application = createApplication(create);
   const machine = createStateMachine(application);
   // Every release reads the snapshots of the key-value store alike.
@@ -85,7 +87,7 @@ async function restoreAndCompare(
   await restoreMachine(machine, readChunks(backup), backup.index, (record) => {
     isUnconfirmed ||= record?.isUnconfirmed === true;
   });
-  if (isStore) return { machine, isUnconfirmed };
+  if (isStore) return { machine, isUnconfirmed, revision: (machine.query(stateQuery) as State).revision };
   const restored = await imageOfState(machine);
   const { image: stored } = await readStored(readChunks(backup), application);
   const digestFailure = stored.digestFailure ?? restored?.digestFailure;
@@ -109,12 +111,14 @@ async function loadBackup(
 ): Promise<Pick<RestoreResult, 'from' | 'sessions'> & InitialState> {
   const backup = await openBackup(file);
   const restored = await restoreAndCompare(create, backup, options).finally(() => backup.close());
-  const { machine: state } = restored;
+  const { machine: state, revision = backup.index } = restored;
   const openSessions = [...state.sessions.keys()];
   // The old cluster may have issued session ids, revisions and fencing tokens after the backup. Skip past them before
   // closing the sessions, so that deleting leased keys does not reuse a revision.
-  state.skip(recoveryIndexGap, 'restore');
-  let index = backup.index + recoveryIndexGap;
+  state.skip(recoveryGap(revision), 'restore');
+  // The store's revision can be far from its index, so each has its own gap.
+  if (revision !== backup.index) state.index = backup.index + recoveryGap(backup.index);
+  let index = state.index ?? 0;
   for (const session of openSessions) {
     index += 1;
     state.apply(index, encodeEntry({ type: 'close', session }));

@@ -23,7 +23,7 @@ async function start<C, A, Q, R>(create: () => StateMachine<C, A, Q, R>): Promis
   return replicate(create, { id: 'a1', members: ['a1'], data, transport, tick: 5, log: () => {} });
 }
 
-const force = (): Promise<unknown> =>
+const force = (): ReturnType<typeof forceNewCluster> =>
   forceNewCluster({ folder: data, node: 'a1', cluster: 'log', address: '' });
 
 const skippedCount = 1_000_000_000;
@@ -34,18 +34,19 @@ test('after forceNewCluster, no revision is reused, and older revisions are repo
   let member = await start(store);
   const { revision } = await member.execute(put);
   await member.stop();
+  let skipped = 0;
   for (const round of [1, 2]) {
-    await force();
+    skipped += (await force()).configuration.skipped ?? 0;
     member = await start(store);
     const before = { type: 'range', key, revision } as const;
     await expect(member.read(before)).rejects.toMatchObject({ code: 'compacted' });
     const next = await member.execute(put);
-    expect(next.revision).toBe(revision + round * skippedCount + round);
+    expect(next.revision).toBe(revision + skipped + round);
     await member.stop();
   }
   // Only the first start after `forceNewCluster` skips revisions.
   member = await start(store);
-  expect(await member.execute(put)).toEqual({ type: 'put', revision: revision + 2 * skippedCount + 3 });
+  expect(await member.execute(put)).toEqual({ type: 'put', revision: revision + skipped + 3 });
   await member.stop();
 });
 

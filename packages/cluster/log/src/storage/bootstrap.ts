@@ -7,6 +7,7 @@ import { type Configuration, encodeConfiguration, toCluster } from '../configura
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';
 import { logDirectoryOf, openMemberDisk } from './member-disk.js';
 import { openLogStorage } from './open.js';
+import { recoveryGap } from './recovery-gap.js';
 
 export interface BootstrapOptions {
   /** The member's data directory. */
@@ -18,12 +19,6 @@ export interface BootstrapOptions {
   readonly address: string;
   readonly disk?: LogDisk;
 }
-
-/**
- * The gap that a recovered cluster leaves in command indexes and in the application's own counters, so that it never
- * reuses a number that the original cluster may have issued. It covers a day at more than 10,000 commands per second.
- */
-export const recoveryIndexGap = 1_000_000_000;
 
 /**
  * Bootstraps a single-member cluster from an application snapshot. Add further members once it is running. The cluster
@@ -73,7 +68,7 @@ export interface ForcedRecovery {
 /**
  * Forces a new single-member cluster from one survivor, after a majority is permanently lost. The survivor keeps the
  * commands known to be chosen, and the later ones that it voted for, because those may have been acknowledged. The
- * command index then jumps by `recoveryIndexGap`, because the lost members may have used the next indexes. The member
+ * command index then jumps by `recoveryGap`, because the lost members may have used the next indexes. The member
  * must be stopped.
  *
  * @param dryRun only reports the result, without changing the log
@@ -108,12 +103,9 @@ export async function forceNewCluster(options: BootstrapOptions, dryRun = false)
       );
     const priorCommands = snapshot?.index ?? latest.logStart?.index ?? 0;
     const singleMember = singleMemberConfiguration(options, store.origin.identity, number + 1);
-    const configuration = { ...singleMember, skipped: recoveryIndexGap };
-    const recovery = {
-      configuration,
-      known: priorCommands + countCommands(chosen),
-      voted: countCommands(voted),
-    };
+    const known = priorCommands + countCommands(chosen);
+    const configuration = { ...singleMember, skipped: recoveryGap(known + countCommands(voted)) };
+    const recovery = { configuration, known, voted: countCommands(voted) };
     if (dryRun) return recovery;
     const last = (snapshot?.slot ?? 0) + chosen.length;
     const learned = voted.map((batch, i): LogRecord => ({ type: 'learned', slot: last + i + 1, batch }));

@@ -77,7 +77,8 @@ describe('an imported store', () => {
     for (const member of [b1, b2]) {
       const after = await eventually(() => range(member));
       expect(after.kvs).toEqual(before.kvs);
-      expect(after.header.revision).toBe(old + 1_000_000_000);
+      expect(after.header.revision).toBe(imported.revision);
+      expect(imported.revision).toBeGreaterThan(old + 1_000_000_000);
       await expect(range(member, { revision: old })).rejects.toThrow('has been compacted');
     }
     const client = await connectStore([members.b1], { cluster: 'new' });

@@ -67,7 +67,7 @@ export function addKv(kv: Command, run: CommandRunner): void {
   });
 }
 
-/** Parses a revision. A revision may have more digits than other numeric options, because each restore adds a billion to the revision. */
+/** Parses a revision. A revision may have more digits than other numeric options, because a restore makes it jump. */
 function parseRevision(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a non-negative integer.');
