@@ -11,6 +11,8 @@ import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapsho
 export interface BackupHeader extends Pick<LogOwner, 'cluster' | 'node' | 'configuration'> {
   /** The index of the last command that the state includes. */
   readonly index: number;
+  /** The identity of the cluster. Backups of releases up to 1.6.0 may lack it. */
+  readonly identity?: string;
   /** When the backup was taken, in ISO 8601. */
   readonly taken?: string;
   /** Set if the state was not compared with that of the other members, and so may be wrong or out of date. */
@@ -141,6 +143,8 @@ async function removeAbandoned(file: string, disk: LogDisk): Promise<void> {
 export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promise<Backup> {
   const openToRead = async (): Promise<DiskReader | undefined> => withoutDigest(await disk.openToRead(file));
   const snapshotFile = await openSnapshotFile({ openToRead }, file).catch(async (error: unknown) => {
+    if (((error as Error).cause as NodeJS.ErrnoException | undefined)?.code === 'EACCES')
+      throw new RuntimeError('disk-failed', `cannot read ${file}: permission denied. Run this as its owner.`);
     if (await looksLikeSnapshot(disk, file)) return rethrowForBackup(error);
     throw new RuntimeError('not-a-backup', `${file} is not a backup: it has no backup header.`);
   });

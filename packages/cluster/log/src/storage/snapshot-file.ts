@@ -16,6 +16,7 @@ export interface SnapshotHeader extends LogOwner, SnapshotMeta {
   /** The time at which a backup was taken. */
   readonly taken?: string;
   /** See `BackupHeader`. */
+  readonly identity?: string;
   readonly isUnverified?: true;
   readonly isUnconfirmed?: true;
 }
@@ -174,7 +175,8 @@ async function readHeader(
   const bytes = await withDiskErrors(path, 'read', () => reader.read(0, blockLength));
   const parsed = frameAt(bytes, lengthWithoutTrailingZeros(bytes), 0);
   if (parsed.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
-  const { snapshot, slot, index, taken, isUnverified, isUnconfirmed, ...rest } = parseJson(parsed.payload);
+  const fields = parseJson(parsed.payload);
+  const { snapshot, slot, index, taken, identity, isUnverified, isUnconfirmed } = fields;
   if (Number(snapshot) > snapshotVersion) {
     throw new RuntimeError(
       'other-version',
@@ -183,7 +185,7 @@ async function readHeader(
         'Start the member with the version of Synod that wrote it.',
     );
   }
-  const owner = parseOwner(rest);
+  const owner = parseOwner(fields);
   if (snapshot !== snapshotVersion || owner === undefined || !isCount(slot) || !isCount(index)) {
     throw corruptionError(path, 0, 'the first record is not a snapshot header');
   }
@@ -193,6 +195,7 @@ async function readHeader(
     slot,
     index,
     ...(typeof taken === 'string' && { taken }),
+    ...(typeof identity === 'string' && { identity }),
     ...(isUnverified === true && { isUnverified: true as const }),
     ...(isUnconfirmed === true && { isUnconfirmed: true as const }),
   };

@@ -1,8 +1,6 @@
-import { existsSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
-import { basename, dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { createBackup, openBackup, retainFile, type SnapshotWriter } from '@synod/log/internal';
+import { createBackup, openBackup, type SnapshotWriter } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import type { ChannelOptions } from '@synod/runtime/internal';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
@@ -20,6 +18,7 @@ import {
   requestStatus,
 } from './member-connection.js';
 import { checkAddresses } from './options.js';
+import { replaceBackup, requireUnused } from './replace-backup.js';
 import { streamResponses } from './subscription.js';
 
 /** Options of `backUp`. Durations are in milliseconds. */
@@ -49,14 +48,14 @@ export interface BackupResult extends BackupInfo {
   readonly file: string;
   /** The size of the state, in bytes. */
   readonly bytes: number;
-  /** Set if the state is unconfirmed. It says where to find the confirmed backup that the file held. */
+  /** Set if the state is unconfirmed, or if the backup that the file held was kept. It says why, and under which name. */
   readonly warning?: string;
 }
 
 /**
  * Writes a consistent snapshot of a replicated application to a file. It includes every write that was acknowledged
  * before the call, and the cluster stays available meanwhile. The file is replaced atomically once the backup is
- * complete and durable.
+ * complete and durable. If it held a backup that the new one does not supersede, that is kept under another name.
  *
  * @param addresses the addresses of some or all members
  * @throws RuntimeError or ServiceError if the backup fails
@@ -106,16 +105,6 @@ async function findMember(
   throw new ServiceError(
     'no-backup',
     `no backup was taken: ${id} is unreachable, has no state, or is not a member. Run "synod status".`,
-  );
-}
-
-/** Even another unverified backup may hold the only correct state. */
-async function requireUnused(file: string): Promise<void> {
-  const stats = await stat(file).catch(() => undefined);
-  if (stats === undefined || stats.size === 0) return;
-  throw new ServiceError(
-    'no-backup',
-    `${file} already exists, and an unverified backup replaces no file. Choose another file name.`,
   );
 }
 
@@ -177,7 +166,7 @@ async function download(
     setTimeout(() => timeoutController.abort(), timeout);
   let timer = startTimer();
   let lastResponse: LastResponse = 'none';
-  let hasDoubt = false;
+  let status: ServiceStatus | undefined;
   const start = (onResponse: (response: ServiceResponse | undefined) => void): ResponseStream => {
     const onMessage = (response: ServiceResponse | undefined): void => {
       lastResponse = response?.type ?? 'disconnected';
@@ -191,9 +180,7 @@ async function download(
     // Responses arrive in order. If the status response comes first, the member runs an older version that
     // ignored the backup request.
     const detectOlderVersion = async (): Promise<void> => {
-      const status = await requestStatus(connection);
-      // Release 1.3.0 does not mark its backups. Its status arrives while it compares the states.
-      hasDoubt = status?.unconfirmed !== undefined;
+      status = await requestStatus(connection);
       if (status === undefined || lastResponse !== 'none') return;
       lastResponse = 'unsupported';
       timeoutController.abort();
@@ -201,7 +188,7 @@ async function download(
     void detectOlderVersion();
     return stream;
   };
-  const output = createBackupWriter(file, isUnverified, () => hasDoubt);
+  const output = createBackupWriter(file, isUnverified, () => status);
   try {
     const stopSignal =
       signal === undefined ? timeoutController.signal : AbortSignal.any([signal, timeoutController.signal]);
@@ -224,7 +211,7 @@ async function download(
 function createBackupWriter(
   file: string,
   isUnverified: true | undefined,
-  hasDoubt: () => boolean,
+  status: () => ServiceStatus | undefined,
 ): {
   /**
    * Handles one message. After the last one, returns the result once the file is durable.
@@ -245,20 +232,20 @@ function createBackupWriter(
         checksum = crc32(message, checksum);
         await writer?.write(message);
       } else if (message !== null && 'index' in message) {
+        // Earlier releases report these only in their status, which arrives while they compare the states.
+        const { identity, unconfirmed } = status() ?? {};
         info = {
+          ...(identity !== undefined && { identity }),
           ...message,
           ...(isUnverified && { isUnverified }),
-          ...(hasDoubt() && { isUnconfirmed: true }),
+          ...(unconfirmed !== undefined && { isUnconfirmed: true }),
         };
         const { member: node, ...rest } = info;
         writer = await createBackup(file, { ...rest, node, taken: new Date().toISOString() });
       } else if (message !== null && info !== undefined) {
         if (message.bytes !== bytes || message.checksum !== checksum)
           throw backupError(info.member, 'result');
-        // A regular backup may have been written meanwhile.
-        if (isUnverified) await requireUnused(file);
-        const warning = info.isUnconfirmed && (await keepConfirmed(file, info.member));
-        await writer?.commit();
+        const warning = await replaceBackup(file, info, async () => writer?.commit());
         writer = undefined;
         return { ...info, file, bytes, ...(warning && { warning }) };
       }
@@ -266,19 +253,6 @@ function createBackupWriter(
     },
     discard: async () => writer?.discard(),
   };
-}
-
-/** Gives a confirmed backup a second name, before an unconfirmed one replaces it. @returns the warning */
-async function keepConfirmed(file: string, member: string): Promise<string> {
-  const warning = `the state of ${member} is unconfirmed, and so is this backup. Run "synod status".`;
-  if (!existsSync(file) || (await stat(file)).size === 0) return warning;
-  const previous = await openBackup(file);
-  await previous.close();
-  if (previous.isUnconfirmed) return `${warning} Any confirmed backup is kept as ${file}.confirmed-*`;
-  // With a fixed name, an unmarked backup of an earlier release could displace the good one.
-  const kept = `${file}.confirmed-${previous.taken?.replaceAll(/\W/g, '') ?? previous.index}`;
-  await retainFile(file, dirname(kept), basename(kept));
-  return `${warning} The last confirmed backup is kept as ${kept}`;
 }
 
 /** The last response received from a member. */
@@ -312,8 +286,9 @@ async function resolveBackupPath(file: string): Promise<string> {
   if (!stats.isFile()) throw notABackup(stats.isDirectory() ? 'a directory' : 'not a regular file');
   const path = await realpath(file);
   if (stats.size === 0) return path;
-  const existing = await openBackup(path).catch(() => undefined);
-  if (existing === undefined) throw notABackup('not an intact backup');
+  const existing = await openBackup(path).catch((error: RuntimeError) => {
+    throw error.code === 'disk-failed' ? error : notABackup('not an intact backup');
+  });
   await existing.close();
   return path;
 }

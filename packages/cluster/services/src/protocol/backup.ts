@@ -1,6 +1,8 @@
 /** Identifies the state in a backup, and the member that it came from. */
 export interface BackupInfo {
   readonly cluster: string;
+  /** The identity of the cluster. A cluster that starts empty, is restored or is forced gets a new one. */
+  readonly identity?: string;
   readonly member: string;
   /** The sequence number of the cluster's membership configuration. */
   readonly configuration: number;

@@ -12,7 +12,10 @@ import type { Service } from './service.js';
 export interface BackupSource extends Pick<Service, 'verifyState' | 'quarantine'> {
   readonly machine: Pick<SessionStateMachine, 'snapshot' | 'index'>;
   readonly readBarrier: () => Promise<void>;
-  readonly status: () => Pick<ServiceStatus, 'cluster' | 'member' | 'configuration' | 'unconfirmed'>;
+  readonly status: () => Pick<
+    ServiceStatus,
+    'cluster' | 'identity' | 'member' | 'configuration' | 'unconfirmed'
+  >;
 }
 
 /** A backup that is being sent. */
@@ -65,10 +68,11 @@ export function sendBackup(
     if (!isUnverified) await verify(source, () => sendResult({ answer: null }));
     const { index } = machine;
     if (index === undefined) throw new Error('the state is being replaced by a snapshot');
-    const { cluster, member, configuration, unconfirmed } = source.status();
+    const { cluster, identity, member, configuration, unconfirmed } = source.status();
     // There must be no `await` between reading the index and taking the snapshot.
     const chunks = machine.snapshot();
-    await send({ cluster, member, configuration, index, ...(unconfirmed && { isUnconfirmed: true }) });
+    const info = { cluster, ...(identity !== undefined && { identity }), member, configuration, index };
+    await send({ ...info, ...(unconfirmed && { isUnconfirmed: true }) });
     let [bytes, checksum] = [0, 0];
     for await (const chunk of throttleChunks(chunks)) {
       for (const part of splitChunk(chunk)) {
