@@ -1,4 +1,4 @@
-import { createShutdown, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
+import { createShutdown, namesOf, prepareDataDirectory, rejectUnknownOptions } from '@synod/runtime/internal';
 import { ApplyStream, type EntriesOptions, type LogEntry } from './apply/stream.js';
 import { bytesOf } from './bytes.js';
 import { handleClientRequest } from './client/handle-request.js';
@@ -109,6 +109,7 @@ async function startLog(options: ServiceLogOptions): Promise<ReplicatedLog> {
   );
   // The warning names the member, so it comes after `parseMembers` has rejected a missing or unknown ID.
   warnIfNoStorage(options);
+  if (typeof options.data === 'string') await prepareDataDirectory(options.data, log);
   const joined = stored === undefined ? await waitToJoin(options, disk, log) : undefined;
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);

@@ -9,7 +9,7 @@ import {
   restoringDirectoryName,
 } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
-import { nodeDisk, withDiskErrors } from '@synod/runtime/internal';
+import { nodeDisk, prepareDataDirectory, withDiskErrors } from '@synod/runtime/internal';
 import type { SessionStateMachine } from './state/machine.js';
 
 export interface InitialState {
@@ -42,6 +42,7 @@ export async function bootstrapAtomically<Loaded extends InitialState>(
   const tempDir = join(data, restoringDirectoryName);
   await checkEmpty(data);
   let toRemove = missingDirectories(resolve(tempDir));
+  await prepareDataDirectory(data);
   await withDiskErrors(data, 'created', () => nodeDisk.makeFolder(tempDir));
   let release: (() => Promise<void>) | undefined;
   try {

@@ -6,7 +6,15 @@ import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { recorder, type SlowFlush } from './recorder.js';
 import { type ResumedTrace, traceResumer } from './resume-trace.js';
-import { type FileSinkOptions, fileSink, rewriteAtomically, writeError } from './sink.js';
+import {
+  createSink,
+  disk,
+  type FileOperations,
+  type FileSinkOptions,
+  fileSink,
+  rewriteAtomically,
+  writeError,
+} from './sink.js';
 
 export interface OpenRecorderOptions extends FileSinkOptions {
   /** The name of this process, in the trace and in vector clocks. */
@@ -38,6 +46,15 @@ const chunkBytes = 1024 * 1024;
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
+  return openRecorderWith(undefined, path, options);
+}
+
+/** @param open opens the file for appending, at the first write. It thus chooses the permissions of a new file */
+export function openRecorderWith(
+  open: FileOperations['open'] | undefined,
+  path: string,
+  options: OpenRecorderOptions,
+): OpenedRecorder {
   if (((options as unknown) ?? null) === null)
     throw new RecorderError('process', 'openRecorder needs "options": { process, header }.');
   rejectUnknownOptions(options, optionNames, 'openRecorder');
@@ -52,7 +69,7 @@ export function openRecorder(path: string, options: OpenRecorderOptions): Opened
   } catch (cause) {
     throw writeError(path, cause);
   }
-  const sink = fileSink(path, { sync });
+  const sink = open === undefined ? fileSink(path, { sync }) : createSink({ ...disk, open }, path, { sync });
   const optional = { ...(existing && { resume: existing }), ...(slow && { slow }) };
   return { recorder: recorder({ process, header, sink, ...optional }), found: existing };
 }

@@ -7,6 +7,7 @@ import {
   realpathSync,
   renameSync,
   rmSync,
+  statSync,
   writeSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
@@ -51,7 +52,7 @@ export interface FileOperations {
   close(file: number): void;
 }
 
-const disk: FileOperations = {
+export const disk: FileOperations = {
   open: (path) => openSync(path, 'a'),
   write: (file, bytes) => writeSync(file, bytes),
   sync: fdatasyncSync,
@@ -132,8 +133,8 @@ function syncDirectory(dir: string): void {
   withOpenFile(dir, 'r', fsyncSync);
 }
 
-function withOpenFile(path: string, flags: 'r' | 'w', use: (handle: number) => void): void {
-  const handle = openSync(path, flags);
+function withOpenFile(path: string, flags: 'r' | 'w', use: (handle: number) => void, mode?: number): void {
+  const handle = openSync(path, flags, mode);
   try {
     use(handle);
   } finally {
@@ -150,10 +151,11 @@ export function rewriteAtomically(path: string, length: number): void {
   const file = realpathSync(path);
   const tempFile = `${file}.new`;
   try {
-    withOpenFile(tempFile, 'w', (to) => {
+    const write = (to: number): void => {
       withOpenFile(file, 'r', (from) => copy(from, to, length));
       fsyncSync(to);
-    });
+    };
+    withOpenFile(tempFile, 'w', write, statSync(file).mode);
     // Both are closed by now, because Windows refuses to replace an open file.
     renameSync(tempFile, file);
   } catch (error) {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { noRecorder, openRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
+import { noRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
+import { openRecorderWith } from '@synod/recorder/internal';
 import {
   createTraceSummary,
   type LogAction,
@@ -11,7 +12,7 @@ import {
 import type { Cluster } from '@synod/roles';
 import { traceHeader } from '@synod/roles/internal';
 import { RuntimeError } from '@synod/runtime';
-import { makeFolder } from '@synod/runtime/internal';
+import { makeFolder, openPrivateFile } from '@synod/runtime/internal';
 import type { LogStore } from '../store.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 
@@ -56,7 +57,7 @@ export function openTrace(dir: string, options: TraceOptions): OpenedTrace {
   const { id, cluster, recovered } = options;
   makeFolder(dir);
   const summary = createTraceSummary();
-  const { recorder } = openRecorder(join(dir, `${id}.ndjson`), {
+  const { recorder } = openRecorderWith(openPrivateFile, join(dir, `${id}.ndjson`), {
     process: id,
     header: logTraceHeader(cluster, options),
     onEvent: ({ action, params }) => updateTraceSummary(summary, { action, params } as LogAction),

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Batch, LogRecord } from '@synod/replica';
 import { clusterOf, type NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
-import type { LogDisk } from '@synod/runtime/internal';
+import { closeToOthers, type LogDisk } from '@synod/runtime/internal';
 import { type Configuration, encodeConfiguration, toCluster } from '../configuration/configuration.js';
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';
 import { logDirectoryOf, openMemberDisk } from './member-disk.js';
@@ -78,6 +78,7 @@ export async function forceNewCluster(options: BootstrapOptions, dryRun = false)
   const { folder, node, cluster: name, disk } = options;
   const latest = await openMemberDisk(folder, node, name, disk).latest();
   if (latest === undefined) throw new RuntimeError('no-log', `${folder} does not contain a log.`);
+  if (disk === undefined) closeToOthers(folder);
   const number = latest.logStart?.configuration.number ?? 1;
   const store = await openLogStorage({
     folder: logDirectoryOf(folder, number),

@@ -1,5 +1,6 @@
-import { closeSync, mkdirSync, openSync, readdirSync, readSync, rmSync, statSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeFolder, openPrivateFile } from '@synod/runtime/internal';
 
 /**
  * The trace segments of one member in one configuration: `DIR/ID.cCONFIGURATION.NUMBER.ndjson`. Every call may block, so
@@ -58,7 +59,7 @@ export function segmentFiles(
       number = Math.max(number, previous?.number ?? 0) + 1;
       deleteOldest(existing, maxBytes - segmentBytesOf(maxBytes));
       const path = join(directory, `${id}.c${configuration}.${String(number).padStart(6, '0')}.ndjson`);
-      file = openSync(path, 'wx');
+      file = openPrivateFile(path, 'ax');
       try {
         // With this size, the validator can tell a truncated file from one whose last events were lost in a crash.
         write(Buffer.from(`${header.slice(0, -2)},"previousBytes":${previous?.size ?? 0}}\n`));
@@ -91,7 +92,7 @@ export function clockUpperBounds(directory: string, id: string): Readonly<Record
 
 /** A member's segments, oldest first. Creates the directory, which the operator may have deleted. */
 function listSegments(directory: string, id: string): readonly Segment[] {
-  mkdirSync(directory, { recursive: true });
+  makeFolder(directory);
   const segments = readdirSync(directory).flatMap((name): Segment[] => {
     const [, member, configuration, number] = /^(.+)\.c(\d+)\.(\d{6,})\.ndjson$/.exec(name) ?? [];
     if (member !== id) return [];

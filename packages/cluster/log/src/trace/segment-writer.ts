@@ -125,7 +125,8 @@ export class SegmentWriter {
 
 /** The default logger. A trace that was asked for must not go missing unnoticed. */
 export const warnOfTraceGap: NodeLog = ({ event, message = event }) => {
-  if (event === 'trace-gap') process.emitWarning(message, { type: 'SynodWarning', code: event });
+  if (event === 'trace-gap' || event === 'chmod-failed')
+    process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
 
 export function logTraceGap(log: NodeLog, error: string, consequence: string): void {

@@ -1,13 +1,13 @@
-import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { appendFileSync, closeSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   isVectorClock,
-  openRecorder,
   type RecordedEvent,
   type RecordedHeader,
   type Recorder,
   type VectorClock,
 } from '@synod/recorder';
+import { openRecorderWith } from '@synod/recorder/internal';
 import {
   type Cluster,
   type LedgerRecord,
@@ -20,6 +20,7 @@ import { actionEvent, traceHeader } from '@synod/roles/internal';
 import { RuntimeError } from '../error.js';
 import type { LedgerEntry } from '../storage/ledger.js';
 import { makeFolder } from '../storage/node-disk.js';
+import { openPrivateFile } from '../storage/permissions.js';
 import { byInstance } from './instances.js';
 
 /** A node's traces, one per Paxos instance. */
@@ -71,16 +72,24 @@ export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStor
     open(instance, onEvent) {
       withTraceErrors(dir, () => makeFolder(join(dir, instance)));
       const options = { process: id, header, ...(onEvent === undefined ? {} : { onEvent }) };
-      return openRecorder(file(instance), options).recorder;
+      return openRecorderWith(openPrivateFile, file(instance), options).recorder;
     },
     [pendingClocks]: {
-      add: (instance, clock) =>
-        withTraceErrors(dir, () => appendFileSync(clockFile(instance), `\n${JSON.stringify(clock)}`)),
+      add: (instance, clock) => withTraceErrors(dir, () => appendClock(clockFile(instance), clock)),
       read: (instance) => withTraceErrors(dir, () => readClocks(clockFile(instance))),
       clear: (instance) => withTraceErrors(dir, () => rmSync(clockFile(instance), { force: true })),
     },
   };
   return store;
+}
+
+function appendClock(file: string, clock: VectorClock): void {
+  const descriptor = openPrivateFile(file);
+  try {
+    appendFileSync(descriptor, `\n${JSON.stringify(clock)}`);
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 function readClocks(file: string): readonly VectorClock[] {

@@ -40,7 +40,8 @@ export async function lockDataDirectory(
   const lock = { dataDir, socketDir, lockName };
   const stopListening = await createLockSocket(lock, listenAt);
   // On a file system without sockets, the lock is a regular file that contains this process's PID namespace.
-  if (stopListening === undefined) await writeFile(join(dataDir, lockName), namespace, { flag: 'wx' });
+  if (stopListening === undefined)
+    await writeFile(join(dataDir, lockName), namespace, { flag: 'wx', mode: 0o640 });
   const release = async (): Promise<void> => {
     await stopListening?.();
     await remove(join(dataDir, lockName));

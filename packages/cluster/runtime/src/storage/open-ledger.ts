@@ -18,7 +18,7 @@ import { type Disk, withDiskErrors } from './disk.js';
 import { createDiskLedger, type DiskLedger, type DiskLedgerOptions } from './disk-ledger.js';
 import { type AtomicFilePaths, replaceFile } from './durable-write.js';
 import type { LedgerOrigin } from './ledger.js';
-import { nodeDisk } from './node-disk.js';
+import { nodeDisk, prepareDataDirectory } from './node-disk.js';
 
 export interface LedgerOptions {
   /** The cluster's name. Another cluster's write-ahead log (WAL) is rejected. */
@@ -53,7 +53,8 @@ export async function openLedger(dir: string, options: LedgerOptions): Promise<D
   rejectUnknownOptions(options, optionNames, 'openLedger');
   const file = join(dir, ledgerFile);
   const paths: AtomicFilePaths = { disk, dir, file, tempFile: `${file}.new` };
-  await withDiskErrors(dir, 'created', () => disk.makeFolder(dir));
+  if (disk === nodeDisk) await prepareDataDirectory(dir);
+  else await withDiskErrors(dir, 'created', () => disk.makeFolder(dir));
   const release = await withDiskErrors(dir, 'locked', () => disk.lock(dir));
   try {
     return createDiskLedger({

@@ -79,7 +79,7 @@ function createWarningLogger(): NodeLog {
 
 /** The default logger of the replicated log and of `restoreBackup`. It warns only of the events that need an operator. */
 export const warnOperator: NodeLog = ({ event, message = event }) => {
-  if (event === 'joining' || event === 'trace-gap' || event === 'digest-failed')
+  if (['joining', 'trace-gap', 'digest-failed', 'chmod-failed'].includes(event))
     process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
 

@@ -45,7 +45,7 @@ export async function writeNewDirectory(dir: string, files: Iterable<NewFile>): 
     try {
       const parent = exists ? target : dirname(target);
       // Imported lazily, because this command needs nothing else from the large runtime package.
-      if (!exists) (await import('@synod/runtime/internal')).makeFolder(parent);
+      if (!exists) (await import('@synod/runtime/internal')).makeFolder(parent, 0o777);
       scratch = await mkdtemp(join(parent, `.${basename(target)}-`));
       const staging = join(scratch, 'result');
       await mkdir(staging);

@@ -144,7 +144,7 @@ export function clusterFrom(count: number, learning: NonNullable<SimulateOptions
 export function createRecordDir(dir: string | undefined): string | undefined {
   if (dir === undefined) return undefined;
   try {
-    makeFolder(dir);
+    makeFolder(dir, 0o777);
   } catch (cause) {
     const message = `cannot create the directory: ${(cause as Error).message}`;
     throw new InputError('record', message, { file: dir }, { cause });
