@@ -19,7 +19,7 @@ export type { LogDisk } from './storage/disk.js';
 export { withDiskErrors } from './storage/disk.js';
 export { replaceFile, writeDurably } from './storage/durable-write.js';
 export { diskSpaceOf } from './storage/free-space.js';
-export { makeFolder, nodeDisk, ownerOnlyDisk, prepareDataDirectory } from './storage/node-disk.js';
+export { createOwnerOnlyFile, makeFolder, nodeDisk, prepareDataDirectory } from './storage/node-disk.js';
 export { inspectLedger, ledgerFile } from './storage/open-ledger.js';
 export { closeToOthers, openPrivateFile } from './storage/permissions.js';
 export { createSerialQueue } from './storage/serial-queue.js';

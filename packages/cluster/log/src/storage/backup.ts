@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import { lengthWithoutTrailingZeros } from '@synod/roles/internal';
 import { type DiskReader, RuntimeError } from '@synod/runtime';
-import { type LogDisk, nodeDisk, ownerOnlyDisk } from '@synod/runtime/internal';
+import { createOwnerOnlyFile, type LogDisk, nodeDisk } from '@synod/runtime/internal';
 import type { SnapshotWriter, StoredSnapshot } from '../store.js';
 import type { LogOwner } from './segment.js';
 import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
@@ -35,7 +35,7 @@ export interface Backup extends BackupHeader, Pick<StoredSnapshot, 'size' | 'rea
 export async function createBackup(
   file: string,
   metadata: BackupHeader,
-  disk: LogDisk = ownerOnlyDisk,
+  disk: LogDisk = { ...nodeDisk, create: createOwnerOnlyFile },
 ): Promise<SnapshotWriter> {
   // A unique name, because another process may be writing a backup to the same file.
   const tempFile = `${file}.${randomBytes(4).toString('hex')}.new`;
