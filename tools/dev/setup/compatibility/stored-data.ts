@@ -178,7 +178,7 @@ async function readContent(member: StoreMember): Promise<StoreContent> {
   const size = await read<StoreSize>({ type: 'status' });
   const revisions: Record<number, readonly string[]> = {};
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
-  // Restoring a backup increases the revision by a billion, so only the recent ones are read.
+  // Restoring a backup makes the revision jump, so only the recent ones are read.
   const first = Math.max(1, size.compacted, size.revision - 100);
   let previous: readonly string[] = [];
   for (let revision = first; revision <= size.revision; revision++) {

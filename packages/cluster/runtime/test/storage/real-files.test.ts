@@ -6,7 +6,6 @@ import {
   readlinkSync,
   realpathSync,
   rmSync,
-  statSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
@@ -16,7 +15,6 @@ import { join } from 'node:path';
 import { readLedger } from '@synod/roles/internal';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LedgerEntry } from '../../src/storage/ledger.js';
-import { nodeDisk } from '../../src/storage/node-disk.js';
 import { openLedger } from '../../src/storage/open-ledger.js';
 
 const owner = { cluster: 'synod', node: 'a1' };

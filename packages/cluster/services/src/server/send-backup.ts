@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { throttleChunks } from '@synod/log/internal';
-import type { BackupMessage } from '../protocol/backup.js';
+import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
 import { encodeData } from '../protocol/data.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { type Result, toRejection } from '../protocol/results.js';
@@ -68,11 +68,10 @@ export function sendBackup(
     if (!isUnverified) await verify(source, () => sendResult({ answer: null }));
     const { index } = machine;
     if (index === undefined) throw new Error('the state is being replaced by a snapshot');
-    const { cluster, identity, member, configuration, unconfirmed } = source.status();
+    const info = describeBackup(source, index);
     // There must be no `await` between reading the index and taking the snapshot.
     const chunks = machine.snapshot();
-    const info = { cluster, ...(identity !== undefined && { identity }), member, configuration, index };
-    await send({ ...info, ...(unconfirmed && { isUnconfirmed: true }) });
+    await send(info);
     let [bytes, checksum] = [0, 0];
     for await (const chunk of throttleChunks(chunks)) {
       for (const part of splitChunk(chunk)) {
@@ -82,7 +81,7 @@ export function sendBackup(
         await send(part);
       }
     }
-    if (!isUnverified) checkNoNewFinding(source, member);
+    if (!isUnverified) checkNoNewFinding(source, info.member);
     await send({ bytes, checksum });
   };
   const count = activeBackups.get(machine) ?? 0;
@@ -112,6 +111,12 @@ export function sendBackup(
     },
     done: run(),
   };
+}
+
+function describeBackup(source: BackupSource, index: number): BackupInfo {
+  const { cluster, identity, member, configuration, unconfirmed } = source.status();
+  const info = { cluster, ...(identity !== undefined && { identity }), member, configuration, index };
+  return unconfirmed ? { ...info, isUnconfirmed: true } : info;
 }
 
 /** The interval between the empty messages that keep the client from timing out while large states are compared. */

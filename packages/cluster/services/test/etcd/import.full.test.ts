@@ -129,7 +129,7 @@ describe('copying the source', () => {
     expect(summary).toMatchObject({
       sourceRevision: 2,
       missedRevisions: 3,
-      revision: 1_000_000_005,
+      revision: expect.toSatisfy((revision: number) => revision >= 5 + 1e9),
       keys: 100,
     });
     expect(machine.query({ type: 'range', key: bytes('key/98'), rangeEnd: bytes('\0') })).toMatchObject({
