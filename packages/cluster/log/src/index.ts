@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 
-export type { MemoryNetwork } from '@synod/runtime';
+export type { ByteChannel, LogTransport, MemoryNetwork, Transport } from '@synod/runtime';
 export { RuntimeError } from '@synod/runtime';
 export type { EntriesOptions, LogEntry } from './apply/stream.js';
 export { connectLog, type LogClient, type LogClientOptions } from './client/connect.js';

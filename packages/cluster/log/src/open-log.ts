@@ -1,4 +1,10 @@
-import { createShutdown, namesOf, prepareDataDirectory, rejectUnknownOptions } from '@synod/runtime/internal';
+import {
+  createShutdown,
+  namesOf,
+  prepareDataDirectory,
+  rejectExposedPort,
+  rejectUnknownOptions,
+} from '@synod/runtime/internal';
 import { ApplyStream, type EntriesOptions, type LogEntry } from './apply/stream.js';
 import { bytesOf } from './bytes.js';
 import { handleClientRequest } from './client/handle-request.js';
@@ -107,13 +113,15 @@ async function startLog(options: ServiceLogOptions): Promise<ReplicatedLog> {
   const members = parseMembers(
     stored?.logStart === undefined ? options : { ...options, ...storedMembers(stored.logStart, options) },
   );
+  const address = members.listen ?? members.addresses[options.id];
+  if (options.transport === undefined && address !== undefined) await rejectExposedPort(address, options);
   // The warning names the member, so it comes after `parseMembers` has rejected a missing or unknown ID.
   warnIfNoStorage(options);
   if (typeof options.data === 'string') await prepareDataDirectory(options.data, log);
   const joined = stored === undefined ? await waitToJoin(options, disk, log) : undefined;
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
-  options.metrics?.connections(transport.statistics);
+  if (transport.statistics !== undefined) options.metrics?.connections(transport.statistics);
   const applyStream = new ApplyStream(maxUnreadBytes, options.recoveryPoint);
   const traceQueue = options.rotatingTrace && (await startTraceQueue(options.rotatingTrace, options.id));
   const shutdown = createShutdown({

@@ -3,6 +3,7 @@ import { type Cluster, clusterOf, validateCluster } from '@synod/roles';
 import {
   type Address,
   type ByteRequestHandler,
+  type LogTransport,
   type NodeLog,
   RuntimeError,
   type TlsFiles,
@@ -93,6 +94,8 @@ export interface LogOptions {
    * each of them needs a certificate.
    */
   readonly tls?: TlsFiles;
+  /** Allows a port without `tls` on an address other than loopback. Anyone who can reach it can read and write. */
+  readonly insecure?: boolean | undefined;
   /**
    * The directory for this member's complete trace, `DIR/ID.ndjson` (default: no trace). It is meant for tests: the file
    * grows without limit, and a failed write stops the member.
@@ -101,7 +104,7 @@ export interface LogOptions {
   /** Records a trace in production, in place of `trace` (default: no trace). */
   readonly rotatingTrace?: RotatingTraceOptions;
   /** The transport to the other members (default: TCP). */
-  readonly transport?: Transport;
+  readonly transport?: LogTransport | Transport;
   /** The tick interval in milliseconds (default 50). All of `timing` is in ticks. */
   readonly tick?: number;
   readonly timing?: TimingOptions;
@@ -120,7 +123,7 @@ export interface LogOptions {
 }
 
 const optionNames = namesOf<LogOptions>()(
-  'id members cluster data snapshot snapshotAside snapshotOnStop onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader quarantined metrics',
+  'id members cluster data snapshot snapshotAside snapshotOnStop onRequest snapshotEvery unread reserve maxCommandBytes listen tls insecure trace rotatingTrace transport tick timing limits log onLeader quarantined metrics',
 );
 
 const timingNames = namesOf<TimingOptions>()('heartbeat electionTimeout startup resend requestTimeout');

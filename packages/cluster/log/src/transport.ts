@@ -19,7 +19,7 @@ export const tcpLimits: Partial<Limits> = { ...peerLimits, connections: Number.P
 
 /** The TCP transport for the initial membership configuration. Its `next` method creates the transports of later configurations. */
 export function createTcpTransport(
-  { id, log, tls }: LogOptions,
+  { id, log, tls, insecure }: LogOptions,
   { cluster, addresses, listen }: Members,
 ): Transport {
   return tcpTransport({
@@ -28,6 +28,7 @@ export function createTcpTransport(
     addresses,
     limits: tcpLimits,
     logConfiguration: 1,
+    insecure,
     ...(listen && { listen }),
     ...(log && { log }),
     ...(tls && { tls }),
@@ -53,7 +54,7 @@ export function suppressExpectedMismatches(log: NodeLog, isInitial: () => boolea
 }
 
 /** @throws RuntimeError `transport` if the transport supports only single-decree Paxos */
-export function channelOf({ channel }: Transport): ByteChannel {
+export function channelOf({ channel }: Pick<Transport, 'channel'>): ByteChannel {
   if (channel !== undefined) return channel;
   throw new RuntimeError(
     'transport',

@@ -11,6 +11,11 @@ test('the README and the examples directory contain the tested example', () => {
   expect(tested.split('\n').length).toBeLessThan(100);
 });
 
+test('the examples directory contains the tested transport', () => {
+  const tested = text('transport-example.ts').replaceAll("'@synod/", "'synod/");
+  expect(text('../../../../examples/replicated-log/transport.ts')).toBe(tested);
+});
+
 test('a write on one of three members is readable on another', async () => {
   expect(await run()).toBe('olives');
 });

@@ -34,6 +34,8 @@ export type {
   ClientFlowControl,
   ClientRequestHandler,
   Envelope,
+  GreetingFrames,
+  LogTransport,
   NextMembers,
   Transport,
 } from './transport/transport.js';

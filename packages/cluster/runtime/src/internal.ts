@@ -28,6 +28,7 @@ export { encodeAll, totalLength, WriteQueue } from './storage/write-queue.js';
 export { formatAddress, parseAddress } from './transport/address.js';
 export { type ObservedChannel, onDisconnect } from './transport/byte-channel.js';
 export { connectionLimiter } from './transport/connection-limiter.js';
+export { hostToBind, rejectExposedPort } from './transport/exposure.js';
 export type { Limits } from './transport/limits.js';
 export { createRateLimitedLog } from './transport/logging.js';
 export {

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export type { ByteChannel, LogTransport, Transport } from '@synod/runtime';
 export { RuntimeError } from '@synod/runtime';
 export { type BackupOptions, type BackupResult, backUp } from './client/backup.js';
 export type { Send } from './client/command-queue.js';

@@ -28,10 +28,10 @@ export interface ServedStore extends StoreMember {
   readonly etcd?: string;
 }
 
-type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
+type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program' | 'insecure'>;
 
 const optionNames = namesOf<ServeOptions>()(
-  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches maxRangeMemoryBytes trace traceMaxBytes quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
+  'id cluster members data http tls insecure listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches maxRangeMemoryBytes trace traceMaxBytes quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
 );
 
 /**

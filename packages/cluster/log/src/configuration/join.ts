@@ -33,7 +33,7 @@ export async function waitToJoin(
   disk: MemberDisk,
   log: NodeLog,
 ): Promise<JoinResult | undefined> {
-  const { id, cluster = 'log', members, listen, tls } = options;
+  const { id, cluster = 'log', members, listen, tls, insecure } = options;
   if (options.transport !== undefined || typeof options.data !== 'string' || Array.isArray(members))
     return undefined;
   const addresses = members as Readonly<Record<string, string>>;
@@ -51,6 +51,7 @@ export async function waitToJoin(
     // Use a member's limits, because they still apply to this port after the node has joined.
     limits: tcpLimits,
     logConfiguration: 0,
+    insecure,
     log,
     ...(listen && { listen: parseMemberAddress(listen, id) }),
     ...(tls && { tls }),

@@ -2,12 +2,13 @@ import { type ByteRequestHandler, RuntimeError, type Transport } from '@synod/ru
 import { createHandshake, type Handshake, systemTimers } from '@synod/runtime/internal';
 import { type Member, startMember } from '../member/member.js';
 import type { MemberOptions } from '../member/options.js';
+import { greetingHeader } from '../member/wire.js';
 import { withMetrics } from '../status.js';
 import type { LogStore } from '../store.js';
 import { channelOf } from '../transport.js';
 
 export interface RunOptions extends Omit<MemberOptions, 'channel' | 'handshake'> {
-  readonly transport: Transport;
+  readonly transport: Omit<Transport, 'send' | 'onReceive' | 'next'>;
   /** Whether the store was just created. */
   readonly isNew: boolean;
   readonly onRequest: ByteRequestHandler;
@@ -36,6 +37,8 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
     cluster,
     ledger: { origin: store.origin, sync: () => store.sync() },
     transport,
+    sendGreeting: (to, frame) => channel.send(to, Buffer.concat([greetingHeader, frame])),
+    hasPromised: store.recovered.records.some(({ type }) => type !== 'learned'),
     messagesCarryPosition: true,
     isNew,
     timers: systemTimers,
@@ -52,7 +55,9 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
       ),
     );
   channel.onReceive = (from, bytes) => {
-    if (!isStopped) member?.receive(from, bytes);
+    if (isStopped) return;
+    if (bytes[0] !== greetingHeader[0]) member?.receive(from, bytes);
+    else handshake.carrier.receive(from, bytes.subarray(greetingHeader.length));
   };
   channel.onRequest = context.onRequest;
   const stop = async (failure?: { readonly error: unknown }): Promise<void> => {

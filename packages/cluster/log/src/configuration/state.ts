@@ -1,5 +1,5 @@
 import type { NodeId } from '@synod/roles';
-import { type ByteRequestHandler, type NodeLog, RuntimeError, type Transport } from '@synod/runtime';
+import { type ByteRequestHandler, type NodeLog, RuntimeError } from '@synod/runtime';
 import type { ApplyStream } from '../apply/stream.js';
 import type { Members } from '../options.js';
 import type { ServiceLogOptions } from '../service-options.js';
@@ -15,7 +15,7 @@ export interface ReconfigurableLogOptions {
   readonly options: ServiceLogOptions;
   readonly members: Members;
   /** The transport for the first configuration. It is never started if the node begins in a later one. */
-  readonly transport: Transport;
+  readonly transport: NonNullable<ServiceLogOptions['transport']>;
   readonly disk: MemberDisk;
   readonly logStart: ConfigurationStart | undefined;
   readonly applyStream: ApplyStream;

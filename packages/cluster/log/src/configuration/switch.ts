@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, HandshakeRecord, NodeId } from '@synod/roles';
-import { type Address, RuntimeError, type Transport } from '@synod/runtime';
+import { type Address, type LogTransport, RuntimeError, type Transport } from '@synod/runtime';
 import { parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import {
@@ -21,7 +21,7 @@ const discoveryTimeoutMs = 10_000;
 interface InstanceSetup {
   readonly cluster: Cluster;
   readonly number: number;
-  readonly transport: Transport;
+  readonly transport: LogTransport | Transport;
   readonly store: Awaited<ReturnType<MemberDisk['open']>>;
   readonly isNew: boolean;
 }

@@ -67,6 +67,9 @@ export function encodePeerMessage(
   );
 }
 
+/** Precedes a greeting of the identity handshake: a tag that releases up to 1.6.0 ignore, no clock, and position 0. */
+export const greetingHeader: Uint8Array = packNumbers([32, 0], [0]);
+
 /** A decoded message and its envelope. */
 export interface PeerEnvelope {
   readonly message: PeerMessage;

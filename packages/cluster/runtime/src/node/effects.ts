@@ -80,11 +80,12 @@ function runEffect(context: NodeContext, instance: Instance, effect: ReadyEffect
 }
 
 function send(
-  { traces, transport, metrics, reached: onCrashPoint }: NodeContext,
+  { traces, transport, handshake, metrics, reached: onCrashPoint }: NodeContext,
   { name: instance }: Instance,
   { to, message }: Effect & { readonly type: 'send' },
 ): void {
   const clock = traces?.clock(instance);
+  handshake.carrier.beforeSend(to);
   transport.send(to, { instance, message, ...(clock === undefined ? {} : { clock }) });
   metrics.message('sent', message.type);
   // If `maxBal` is below the rejected ballot, the acceptor rejected that ballot as implausibly high, not as stale.

@@ -31,7 +31,9 @@ function restart(): {
     id: 'a2',
     cluster: clusterOf(['a1', 'a2', 'a3']),
     ledger: { origin, sync: async () => {} } as unknown as Ledger,
-    transport: transport as Transport,
+    transport,
+    sendGreeting: () => {},
+    hasPromised: true,
     timers: {
       after(_, fire) {
         timers.push(fire);

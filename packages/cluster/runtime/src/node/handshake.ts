@@ -4,25 +4,29 @@ import {
   type HandshakeInput,
   type HandshakeRecord,
   type HandshakeState,
+  type IdentityGreeting,
   type Input,
   identityHandshake,
   type NodeId,
   requiresVoter,
   type StateLoss,
 } from '@synod/roles';
+import { customLedgerIdentity } from '@synod/roles/internal';
 import { RuntimeError } from '../error.js';
 import type { Ledger, LedgerOrigin } from '../storage/ledger.js';
-import { installDefaultGreeting, type Transport } from '../transport/transport.js';
+import { carryGreetings, type GreetingCarrier } from '../transport/greetings.js';
+import type { GreetingFrames } from '../transport/transport.js';
 import type { Instance } from './instances.js';
 import type { NodeLog } from './logger.js';
 import type { Timers } from './options.js';
-import { createPeerPositions, recordsOf } from './peer-positions.js';
+import { createPeerPositions, type PeerPositions, recordsOf } from './peer-positions.js';
 
 /**
  * A node's running identity handshake. Nodes exchange greetings that carry the identity and position of their
  * write-ahead logs (WALs), so that a node with a lost or stale WAL does not participate in Paxos.
  */
 export interface Handshake {
+  readonly carrier: Pick<GreetingCarrier, 'receive' | 'beforeSend'>;
   /** Whether the node may promise, vote and start ballots. */
   readonly isParticipating: boolean;
   /** `waitsFor` lists the nodes with which the handshake is incomplete, if any. */
@@ -34,7 +38,7 @@ export interface Handshake {
   withholds(instance: Instance, input: Input): boolean;
   /** The identity of a peer's WAL, if it is known. */
   identityOf(node: NodeId): string | undefined;
-  /** Whether the node accepts messages from a peer. */
+  /** Whether the node accepts a message from a peer. If not, or if the peer has not greeted, the node greets it. */
   acceptsFrom(from: NodeId): boolean;
   /** Call it for each message that carries its sender's WAL position. */
   recordPosition(from: NodeId, position: number): void;
@@ -50,7 +54,10 @@ export interface HandshakeOptions {
   readonly id: NodeId;
   readonly cluster: Cluster;
   readonly ledger: Pick<Ledger, 'origin' | 'sync'>;
-  readonly transport: Pick<Transport, 'greeting' | 'onGreeting' | 'greet'>;
+  readonly transport: GreetingFrames;
+  readonly sendGreeting: (to: NodeId, frame: Buffer) => void;
+  /** Whether the WAL has a promise, a vote or a ballot. */
+  readonly hasPromised: boolean;
   readonly timers: Timers;
   /**
    * Whether every message carries its sender's WAL position. Otherwise greetings carry it, and a new greeting
@@ -76,85 +83,109 @@ const warnAfterAttempts = 5;
  */
 const greetingTimeoutMs = 1000;
 
-/**
- * A no-op handshake for a node that participates immediately, because its WAL has no identity, its transport cannot
- * send greetings, or it has no durable state.
- */
-const noHandshake: Handshake = {
-  isParticipating: true,
-  status: {},
-  withholds: () => false,
-  identityOf: () => undefined,
-  acceptsFrom: () => true,
-  recordPosition: () => {},
-  start: () => {},
-  persistPositionsIfDue: () => {},
-  stop: () => {},
-};
-
 /** Runs `identityHandshake` from `@synod/roles` on a node's WAL and transport. */
 export function createHandshake(options: HandshakeOptions): Handshake {
-  const { id, cluster, ledger, transport } = options;
+  const { id, cluster, ledger } = options;
   const hasDurableState = cluster.acceptors.includes(id) || cluster.proposers.includes(id);
-  if (ledger.origin !== undefined && transport.greet !== undefined && hasDurableState)
-    return runHandshake(options, ledger.origin);
-  installDefaultGreeting(transport);
-  return noHandshake;
+  return ledger.origin && hasDurableState ? runHandshake(options, ledger.origin) : confirmEveryPeer(options);
+}
+
+/**
+ * For a node that participates immediately, because its WAL has no identity or it has no durable state. Its peers would
+ * wait for it forever if it did not answer their greetings.
+ */
+function confirmEveryPeer({ transport, sendGreeting }: HandshakeOptions): Handshake {
+  const identities = new Map<NodeId, string>();
+  const greetingFor = (to: NodeId): IdentityGreeting => {
+    const confirms = identities.get(to);
+    return { identity: customLedgerIdentity, met: true, position: 0, ...(confirms && { confirms }) };
+  };
+  const carrier: GreetingCarrier = carryGreetings(transport, sendGreeting, greetingFor, (from, greeting) => {
+    if (greeting === undefined) return;
+    const isNew = identities.get(from) !== greeting.identity;
+    identities.set(from, greeting.identity);
+    if (isNew || greeting.asks === true) carrier.greet(from);
+  });
+  return {
+    carrier: { ...carrier, beforeSend: () => {} },
+    isParticipating: true,
+    status: {},
+    withholds: () => false,
+    identityOf: () => undefined,
+    acceptsFrom: () => true,
+    recordPosition: () => {},
+    start: () => {},
+    persistPositionsIfDue: () => {},
+    stop: () => {},
+  };
+}
+
+/**
+ * Releases up to 1.6.0 ran no handshake over a custom transport. A WAL with a promise but no handshake is therefore its
+ * node's original, and must keep voting while peers of such a release cannot confirm it.
+ */
+function recordsFrom({ hasPromised, transport }: HandshakeOptions, wal: LedgerOrigin): HandshakeRecord[] {
+  const hasMet = wal.acquaintances.some(({ type }) => type === 'met');
+  if (hasMet || !hasPromised || transport.greet !== undefined) return [...wal.acquaintances];
+  wal.remember({ type: 'met', assumed: true });
+  return [...wal.acquaintances, { type: 'met', assumed: true }];
 }
 
 function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshake {
-  const { id, cluster, ledger, transport, fail, messagesCarryPosition } = options;
+  const { id, cluster, ledger, transport, sendGreeting, fail, messagesCarryPosition } = options;
   const initialPosition = origin.position;
   const machine = identityHandshake(id, cluster);
-  let state = machine.restored(origin.identity, origin.acquaintances);
+  let state = machine.restored(origin.identity, recordsFrom(options, origin));
   const proposals = createPendingProposals(options.step);
   let isStopped = false;
   const positions = createPeerPositions(machine, origin);
-  const greetings = awaitGreetings(options, () => isParticipating() && proposals.release());
+  const peers = [...cluster.acceptors, ...cluster.proposers].filter((other) => other !== id);
+  const greetings = awaitGreetings(options, peers, () => isParticipating() && proposals.release());
   const isParticipating = (): boolean => greetings.isDone(state) && machine.takesPart(state);
   const step = (input: HandshakeInput): void => {
     if (isStopped) return;
     const { state: next, effects } = machine.step(positions.applyTo(state), input);
     state = next;
     isStopped = effects.some(({ type }) => type === 'outcast');
-    for (const effect of effects) runEffect(options, effect);
+    for (const effect of effects) runEffect(options, carrier, effect);
     if (isParticipating()) proposals.release();
     const records = recordsOf(effects);
-    if (records.length > 0) void write(records);
+    if (records.length > 0) write(records).catch((error: unknown) => isStopped || fail(error));
   };
   const write = async (records: readonly HandshakeRecord[]): Promise<void> => {
-    try {
-      for (const record of records) origin.remember(record);
-      await ledger.sync();
-    } catch (error) {
-      return isStopped ? undefined : fail(error);
-    }
+    for (const record of records) origin.remember(record);
+    await ledger.sync();
     for (const record of records) step({ type: 'written', record });
   };
   const pendingPeers = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
   const advertisedPosition = (): number => (messagesCarryPosition ? initialPosition : origin.position);
-  transport.greeting = (to) => machine.greeting(state, to, advertisedPosition(), positions.buffered.get(to));
-  transport.onGreeting = (from, greeting) =>
-    step({ type: 'greeting', from, greeting, position: origin.position });
+  const greetingFor = (to: NodeId): IdentityGreeting =>
+    machine.greeting(state, to, advertisedPosition(), positions.buffered.get(to));
+  const carrier = carryGreetings(transport, sendGreeting, greetingFor, (from, greeting) =>
+    step({ type: 'greeting', from, greeting, position: origin.position }),
+  );
+  const isSilent = (peer: NodeId): boolean => !isStopped && peers.includes(peer) && !state.present.has(peer);
   return {
+    carrier,
     get isParticipating() {
       return isParticipating();
     },
     get status() {
       return pendingPeers().length === 0 ? {} : { waitsFor: pendingPeers().join(', ') };
     },
-    withholds(instance, input) {
-      const isWithheld = !isParticipating() && requiresVoter(input);
-      if (isWithheld) proposals.hold(instance, input);
-      return isWithheld;
-    },
+    withholds: (instance, input) => !isParticipating() && proposals.withholds(instance, input),
     identityOf: (node) => state.known.get(node),
-    acceptsFrom: (from) => from === id || machine.listensTo(state, from),
+    acceptsFrom(from) {
+      const isAccepted = from === id || machine.listensTo(state, from);
+      // The greeting that would settle either case may have been lost.
+      if (isSilent(from) || !(isAccepted || isStopped)) carrier.greet(from, true);
+      return isAccepted;
+    },
     recordPosition: (from, position) => positions.update(from, position),
     start() {
       step({ type: 'start' });
       greetings.start();
-      retryGreetings(options, pendingPeers, () => step({ type: 'timeout' }));
+      retryGreetings(options, carrier, pendingPeers, isSilent, () => step({ type: 'timeout' }));
     },
     persistPositionsIfDue() {
       // Positions are written with the next sync, so that a read-only query causes no disk write.
@@ -162,15 +193,18 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
     },
     stop() {
       greetings.stop();
-      if (isStopped) return;
+      if (!isStopped) persistAtStop(positions, state);
       isStopped = true;
-      try {
-        state = positions.persist(state);
-      } catch {
-        // Losing these positions is harmless: peers report them again, and the node reports a disk failure itself.
-      }
     },
   };
+}
+
+function persistAtStop(positions: PeerPositions, state: HandshakeState): void {
+  try {
+    positions.persist(state);
+  } catch {
+    // Losing these positions is harmless: peers report them again, and the node reports a disk failure itself.
+  }
 }
 
 /**
@@ -179,14 +213,14 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
  * @param onTimeout called if the wait times out
  */
 function awaitGreetings(
-  { id, cluster, timers, isNew = false }: HandshakeOptions,
+  { timers, isNew = false }: HandshakeOptions,
+  peers: readonly NodeId[],
   onTimeout: () => void,
 ): {
   readonly start: () => void;
   readonly stop: () => void;
   readonly isDone: (state: HandshakeState) => boolean;
 } {
-  const peers = [...cluster.acceptors, ...cluster.proposers].filter((other) => other !== id);
   let isDone = isNew;
   let stop: (() => void) | undefined;
   return {
@@ -206,14 +240,15 @@ function awaitGreetings(
 
 /** Holds clients' proposals until the node participates. */
 function createPendingProposals(step: HandshakeOptions['step']): {
-  readonly hold: HandshakeOptions['step'];
+  readonly withholds: Handshake['withholds'];
   readonly release: () => void;
 } {
   const held = new Map<Instance, Input>();
   return {
-    hold(instance, input) {
+    withholds(instance, input) {
       // Other nodes retransmit their messages, but a client does not.
       if (input.type === 'propose') held.set(instance, input);
+      return requiresVoter(input);
     },
     release() {
       for (const [instance, input] of held) {
@@ -226,10 +261,11 @@ function createPendingProposals(step: HandshakeOptions['step']): {
 }
 
 function runEffect(
-  { id, transport, log, fail, messagesCarryPosition = false }: HandshakeOptions,
+  { id, log, fail, messagesCarryPosition = false }: HandshakeOptions,
+  carrier: GreetingCarrier,
   effect: HandshakeEffect,
 ): void {
-  if (effect.type === 'greet') transport.greet?.(effect.to);
+  if (effect.type === 'greet') carrier.greet(effect.to);
   // `outcast` means that this node's WAL is lost or stale, and `met` that the handshake is complete.
   if (effect.type === 'outcast') fail(stateLossError(id, effect.why, messagesCarryPosition));
   if (effect.type !== 'met') return;
@@ -271,14 +307,20 @@ function stateLossError(id: NodeId, loss: StateLoss, isReplicatedLog: boolean): 
 /** Retransmits greetings until the handshake with every peer is complete, because greetings may be lost. */
 function retryGreetings(
   { id, cluster, timers, log }: HandshakeOptions,
+  carrier: GreetingCarrier,
   pendingPeers: () => readonly NodeId[],
+  isSilent: (peer: NodeId) => boolean,
   resend: () => void,
 ): void {
   let attempts = 0;
   const retry = (): void => {
-    if (pendingPeers().length === 0) return;
+    // Later, a silent peer is asked only when it sends something, so that greetings do not pile up for one that is down.
+    const silent =
+      attempts * cluster.timing.retry < greetingTimeoutMs ? cluster.acceptors.filter(isSilent) : [];
+    if (pendingPeers().length + silent.length === 0) return;
     attempts += 1;
     if (attempts === warnAfterAttempts) for (const node of pendingPeers()) log(waitingLogLine(id, node));
+    for (const node of silent) carrier.greet(node, true);
     resend();
     timers.after(cluster.timing.retry, retry);
   };

@@ -30,7 +30,7 @@ export const noMetrics: NodeMetrics = {
 export interface Prometheus {
   readonly metrics: NodeMetrics;
   /** Registers the transport's counters, which are read at each scrape. */
-  watch(statistics: Statistics): void;
+  watch(statistics: Statistics | undefined): void;
   /** The metrics in Prometheus's text format. `contentType` is its media type. */
   text(): Promise<string>;
   readonly contentType: string;

@@ -3,7 +3,7 @@ import { type Input, node } from '@synod/roles';
 import { exceedsMaxJump } from '@synod/roles/internal';
 import type { ClientRequest, ClientResponse } from '../client/client.js';
 import { RuntimeError } from '../error.js';
-import type { Transport } from '../transport/transport.js';
+import type { Envelope, Transport } from '../transport/transport.js';
 import { createRequestHandler, type RequestHandler } from './client-requests.js';
 import type { NodeContext } from './context.js';
 import { createGroupCommit } from './group-commit.js';
@@ -63,7 +63,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     groupCommit.push(instance, effects),
   );
   const { fail } = shutdown;
-  const handshake = createHandshake({ id, cluster, ledger, transport, timers, log, fail, step });
+  const sendGreeting = (to: string, frame: Buffer): void => transport.send(to, greetingEnvelope(frame));
+  const hasPromised = ledger.entries.length > 0;
+  const handshake = createHandshake({ ...options, sendGreeting, hasPromised, timers, log, fail, step });
   const instances = restoreInstances(role, ledger.entries);
   const resolved = { ...options, timers, random, log, metrics, reached: onCrashPoint, limits };
   const context: NodeContext = { ...resolved, traces, instances, handshake, step };
@@ -113,6 +115,13 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   return { ask: handleRequest, stop: shutdown.stop, stopped: shutdown.stopped };
 }
 
+/** A greeting has the form of a Paxos message, which every transport carries. 1.6.0 ignores this invalid instance name. */
+const greetingInstance = '.greeting';
+
+function greetingEnvelope(frame: Buffer): Envelope {
+  return { instance: greetingInstance, message: { type: 'chosen', bal: 0, val: frame.toString('base64') } };
+}
+
 /**
  * These messages are always sent after a trace event, so they lack a vector clock only if the sender has tracing off.
  */
@@ -133,6 +142,8 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
     );
   };
   return (from, { instance: name, message, clock }) => {
+    if (name === greetingInstance && message.type === 'chosen')
+      return handshake.carrier.receive(from, Buffer.from(message.val, 'base64'));
     if (!members.has(from) || !handshake.acceptsFrom(from)) return metrics.ignored();
     if (clients.handleProbeMessage(from, name, message)) return;
     if (!isInstanceName(name, limits)) return metrics.ignored();

@@ -1,6 +1,5 @@
 import { namesOf } from '@synod/options';
-import type { IdentityGreeting, NodeId } from '@synod/roles';
-import { isSameGreeting } from '@synod/roles/internal';
+import type { NodeId } from '@synod/roles';
 import { type Client, type ClientResponse, createClient } from '../client/client.js';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
@@ -10,18 +9,13 @@ import { defaultLimits, type Limits } from './limits.js';
 import type { Log } from './logging.js';
 import { createByteSender, createSender, type PeerChannel } from './sender.js';
 import { newCounters, type Statistics } from './statistics.js';
-import {
-  type ByteChannel,
-  type Envelope,
-  installDefaultGreeting,
-  type NextMembers,
-  type Transport,
-} from './transport.js';
-import { decodeFrame, encodeFrame, headerLength } from './wire/codec.js';
+import type { ByteChannel, ClientRequestHandler, Envelope, NextMembers, Transport } from './transport.js';
+import { decodeFrame, headerLength } from './wire/codec.js';
 
 export interface MemoryTransport extends Transport {
   readonly channel: ByteChannel;
   readonly statistics: Statistics;
+  onRequest: ClientRequestHandler;
   next?(members: NextMembers): MemoryTransport;
 }
 
@@ -124,7 +118,6 @@ interface MemoryNode {
   readonly stopped: AbortSignal;
   deliver(from: NodeId, envelope: Envelope): void;
   readonly input: ChannelEnds['input'];
-  onGreeting(from: NodeId, greeting: IdentityGreeting): void;
 }
 
 /** The network as one node sees it. */
@@ -144,13 +137,8 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
   let hasStarted = false;
 
   const schedule = (to: NodeId, deliver: () => void): void => deliverAfter(delay(id, to), deliver);
-  const greet = createGreeter(
-    (to) => transport.greeting?.(to),
-    (to, greeting) => schedule(to, () => nodesById.get(to)?.onGreeting(id, greeting)),
-  );
   const channelTo = (to: NodeId): PeerChannel => ({
     send(bytes) {
-      greet(to, false);
       counters.sent += 1;
       counters.bytesSent += bytes.length;
       schedule(to, () => {
@@ -172,14 +160,10 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
   const transport: MemoryNode['transport'] = {
     onReceive: () => undefined,
     onRequest: notReady,
-    onFailure: () => undefined,
     statistics: counters,
     channel,
     send(to, envelope) {
       if (node.isRunning) send(to, envelope);
-    },
-    greet(to) {
-      if (node.isRunning && to !== id) greet(to, true);
     },
     start() {
       hasStarted = true;
@@ -188,7 +172,6 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
     stop: async () => stopping.abort(),
     next: context.next,
   };
-  installDefaultGreeting(transport);
   const node: MemoryNode = {
     transport,
     input,
@@ -201,9 +184,6 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
       counters.received += 1;
       transport.onReceive(from, envelope);
     },
-    onGreeting(from, greeting) {
-      if (node.isRunning) transport.onGreeting?.(from, greeting);
-    },
   };
   return node;
 }
@@ -213,26 +193,4 @@ function deliverAfter(delayMs: number | undefined, deliver: () => void): void {
   if (delayMs === undefined) return;
   if (delayMs === 0) setImmediate(deliver);
   else setTimeout(deliver, delayMs);
-}
-
-/**
- * Sends a node's greetings, the messages of the identity handshake.
- *
- * @returns a function that sends a greeting if it has changed, or unconditionally with `resend`, because the last one
- * may have been lost
- */
-function createGreeter(
-  greetingFor: (to: NodeId) => IdentityGreeting | undefined,
-  send: (to: NodeId, greeting: IdentityGreeting) => void,
-): (to: NodeId, resend: boolean) => void {
-  const lastSent = new Map<NodeId, IdentityGreeting>();
-  return (to, resend) => {
-    const greeting = greetingFor(to);
-    if (greeting === undefined || (!resend && isSameGreeting(greeting, lastSent.get(to)))) return;
-    lastSent.set(to, greeting);
-    const frame = decodeFrame(encodeFrame({ type: 'greeting', ...greeting }).subarray(headerLength));
-    if (frame.type !== 'greeting') return;
-    const { type: _, ...decoded } = frame;
-    send(to, decoded);
-  };
 }

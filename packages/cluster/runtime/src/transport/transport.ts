@@ -1,5 +1,4 @@
 import type { Cluster, IdentityGreeting, Message, NodeId } from '@synod/roles';
-import { customLedgerIdentity } from '@synod/roles/internal';
 import type { ClientRequest, ClientResponse } from '../client/client.js';
 import type { RuntimeError } from '../error.js';
 import type { Address } from './address.js';
@@ -45,15 +44,15 @@ export type ByteRequestHandler = (
 
 /** Carries the bytes of a protocol that is opaque to the transport, with the same delivery guarantees as messages. */
 export interface ByteChannel {
-  /** Sends without waiting. Bytes that cannot be sent are dropped and counted. */
+  /** Sends without waiting. Bytes that cannot be sent are dropped. */
   send(to: NodeId, bytes: Uint8Array): void;
-  /** Called with the bytes from another node. Set it before `start`. */
+  /** Set by the node before `start`. Call it with the bytes from another node. */
   onReceive: (from: NodeId, bytes: Uint8Array) => void;
   /**
    * Called with the bytes from a client. Set it before `start`. If it is unset, a client that sends bytes has connected
    * to the wrong kind of node, and is disconnected.
    */
-  onRequest: ByteRequestHandler | undefined;
+  onRequest?: ByteRequestHandler | undefined;
 }
 
 /** The members of a replicated log's next configuration. */
@@ -64,39 +63,9 @@ export interface NextMembers {
   readonly logConfiguration: string;
 }
 
-/** Carries messages between nodes. It may lose, delay and duplicate them, but never corrupts them. */
-export interface Transport {
-  /**
-   * Sends without waiting. A message that cannot be sent is dropped and counted. A message to the node itself is
-   * delivered asynchronously.
-   */
-  send(to: NodeId, envelope: Envelope): void;
-  /** Called with each message, one at a time. Set it before `start`. */
-  onReceive: (from: NodeId, envelope: Envelope) => void;
-  /** Called with each client request. Set it before `start`; until it is set, every request fails. */
-  onRequest: ClientRequestHandler;
-  /**
-   * Returns this node's identity handshake message (greeting) for a peer. It is sent first on every connection, and
-   * again whenever it changes. Set it before `start`; without it, peers treat this node as an older release.
-   */
-  greeting?: ((to: NodeId) => IdentityGreeting | undefined) | undefined;
-  /** Called with a peer's greeting, or with undefined if its release is too old to send one. Set it before `start`. */
-  onGreeting?: ((from: NodeId, greeting: IdentityGreeting | undefined) => void) | undefined;
-  /**
-   * Sends a peer the greeting now, if it has changed. With a transport that lacks this method, nodes skip the identity
-   * handshake.
-   */
-  greet?(to: NodeId): void;
-  /** The channel for protocols that are opaque to the transport, such as the replicated log's. Optional. */
-  readonly channel?: ByteChannel;
-  /**
-   * Creates this node's transport for the next configuration of a replicated log. The old and new transports share one
-   * address until one of them stops, and client requests go to the newer one. Without this method, the membership
-   * cannot change.
-   */
-  next?(members: NextMembers): Transport;
-  /** Called if this node must stop because another process has its ID. Set it before `start`. */
-  onFailure: (error: RuntimeError) => void;
+/** Connects the members of a replicated log. It may lose, delay, reorder and duplicate messages, but never corrupts them. */
+export interface LogTransport {
+  readonly channel: ByteChannel;
   /**
    * Resolves when the node is reachable.
    *
@@ -105,31 +74,36 @@ export interface Transport {
   start(): Promise<void>;
   /** Stops. Messages in flight may be lost, and nothing is received after the call. */
   stop(): Promise<void>;
-  /** The counters of this transport. The object is updated in place. */
-  readonly statistics: Statistics;
+  /**
+   * Creates this node's transport for the next configuration of a replicated log. The old and new transports share one
+   * address until one of them stops, and client requests go to the newer one. Without this method, the membership
+   * cannot change.
+   */
+  next?(members: NextMembers): LogTransport | Transport;
+  /** Set by the node. Call it if the node must stop, for example because another process has its ID. */
+  onFailure?: ((error: RuntimeError) => void) | undefined;
+  /** Counters for the node's metrics. The object is updated in place. */
+  readonly statistics?: Statistics | undefined;
 }
 
-/**
- * Installs the default greeting, for a node with custom storage that runs no identity handshake. Its peers would
- * otherwise wait for it forever.
- */
-export function installDefaultGreeting(
-  transport: Pick<Transport, 'greet' | 'greeting' | 'onGreeting'>,
-): void {
-  const identities = new Map<NodeId, string>();
-  transport.greeting = (to) => {
-    const confirmedIdentity = identities.get(to);
-    return {
-      identity: customLedgerIdentity,
-      met: true,
-      position: 0,
-      ...(confirmedIdentity === undefined ? {} : { confirms: confirmedIdentity }),
-    };
-  };
-  transport.onGreeting = (from, greeting) => {
-    if (greeting === undefined) return;
-    const isNew = identities.get(from) !== greeting.identity;
-    identities.set(from, greeting.identity);
-    if (isNew || greeting.asks === true) transport.greet?.(from);
-  };
+/** Also carries the messages of single-decree nodes, which need only `send`, `onReceive`, `start` and `stop`. */
+export interface Transport extends Omit<LogTransport, 'channel'>, GreetingFrames {
+  /** Sends without waiting, or drops the message. A message to the node itself is delivered asynchronously. */
+  send(to: NodeId, envelope: Envelope): void;
+  /** Set by the node before `start`. Call it with each message, one at a time. */
+  onReceive: (from: NodeId, envelope: Envelope) => void;
+  /** Set by the node before `start`. Call it with each client request. */
+  onRequest?: ClientRequestHandler | undefined;
+  readonly channel?: ByteChannel;
+  next?(members: NextMembers): Transport;
+}
+
+/** TCP's frames for the identity handshake. Leave them out of a custom transport: ordinary messages then carry it. */
+export interface GreetingFrames {
+  /** Returns this node's greeting for a peer. It is sent first on every connection, and again whenever it changes. */
+  greeting?: ((to: NodeId) => IdentityGreeting | undefined) | undefined;
+  /** Called with a peer's greeting, or with undefined if its release is too old to send one. */
+  onGreeting?: ((from: NodeId, greeting: IdentityGreeting | undefined) => void) | undefined;
+  /** Sends a peer the greeting now, if it has changed. */
+  greet?(to: NodeId): void;
 }

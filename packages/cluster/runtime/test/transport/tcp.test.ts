@@ -173,7 +173,9 @@ describe('nodes over TCP', () => {
     ],
   ])('report a failure to listen: %s', async (code, address, message) => {
     const listen = await address();
-    const error = await startNode('n1', unboundAddresses(), { listen }).catch((thrown: unknown) => thrown);
+    const error = await startNode('n1', unboundAddresses(), { listen, insecure: true }).catch(
+      (thrown: unknown) => thrown,
+    );
     expect(error).toBeInstanceOf(RuntimeError);
     expect(error).toMatchObject({ code, message: expect.stringMatching(message) });
   });

@@ -25,6 +25,7 @@ export interface EtcdOptions {
   /** The request size limit configured on this member. The replicated store may not have adopted it yet. */
   readonly maxRequestBytes?: number | undefined;
   readonly tls?: TlsFiles | undefined;
+  readonly insecure?: boolean | undefined;
   readonly log: NodeLog;
 }
 
@@ -49,7 +50,7 @@ const ticksPerReconcile = 4;
 
 /** @throws RuntimeError if the address or the certificates cannot be used */
 export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
-  const { id, cluster, members, etcd, etcdProgress = 3, tls, log } = options;
+  const { id, cluster, members, etcd, etcdProgress = 3, tls, insecure, log } = options;
   const address = parseListenAddress(etcd);
   if (!(etcdProgress >= 0.01 && etcdProgress <= 86_400)) {
     const message = `etcdProgress must be from 0.01 to 86400 seconds, got ${etcdProgress}.`;
@@ -62,6 +63,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     id,
     address,
     tls,
+    insecure,
     log,
     limits: portLimits(
       () => requestLimit(dispatcher.member, options),

@@ -70,7 +70,7 @@ type SharedName = Exclude<keyof ReplicateOptions & keyof LogOptions, 'snapshotOn
 
 /** The options that are passed to the log, and those that only `replicate` has. */
 const logOptionNames = namesOf<Pick<ReplicateOptions, SharedName>>()(
-  'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log',
+  'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls insecure trace rotatingTrace transport tick timing limits log',
 );
 const serviceOptionNames = namesOf<Omit<ReplicateOptions, SharedName>>()(
   'program timeout http gauges check stopOnError compareEvery snapshotOnStop startFrom checkReplay sessionRetentionMs maxWatches',

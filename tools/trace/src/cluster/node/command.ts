@@ -10,6 +10,7 @@ Run one node of a single-decree Paxos cluster until it is stopped. The exit code
 --id <name>           this node's ID in the configuration (required)
 --data <dir>          data directory, not shared with any other node (required)
 --listen <host:port>  listen address, if different from the address in the configuration
+--insecure            listen on an address other than loopback without certificates; anyone who can reach it can read and write
 --trace <dir>         write a trace to this directory, for "synod validate"
 --metrics <port>      serve Prometheus metrics at http://127.0.0.1:PORT/metrics
 --log-level <level>   log level; at debug, every step is logged
@@ -28,6 +29,7 @@ export interface NodeCommandOptions {
   readonly id: string;
   readonly data: string;
   readonly listen?: string;
+  readonly insecure?: boolean;
   readonly trace?: string;
   readonly metrics?: number;
   readonly logLevel?: LogLevel;

@@ -32,8 +32,10 @@ async function run(
   logTo: (log: NodeLog) => void,
 ): Promise<0> {
   const runtime = await import('@synod/runtime');
-  const { formatAddress, parseAddress, shortDigest, tlsFilesFor } = await import('@synod/runtime/internal');
-  const { config, id, data, trace, dieAfter } = options;
+  const { formatAddress, parseAddress, rejectExposedPort, shortDigest, tlsFilesFor } = await import(
+    '@synod/runtime/internal'
+  );
+  const { config, id, data, trace, dieAfter, insecure } = options;
   if (data === '') throw new InputError('options', '--data is empty: specify a data directory.');
   if (trace === '') throw new InputError('options', '--trace is empty: specify a directory.');
   const { cluster, addresses, listen, tls } = await readConfigFile(runtime.readConfiguration, config);
@@ -49,6 +51,7 @@ async function run(
       `invalid --listen ${options.listen}: expected HOST:PORT, such as 0.0.0.0:7001.`,
     );
   }
+  await rejectExposedPort(listenAddress ?? address, { tls, insecure });
   const log = await runtime.pinoLog(id, options.logLevel ?? 'info');
   logTo(log);
   const traces = trace === undefined ? undefined : runtime.fileTraces(trace, id, cluster);
@@ -66,6 +69,7 @@ async function run(
     cluster,
     addresses,
     log,
+    insecure,
     ...(listenAddress && { listen: listenAddress }),
     ...(tls && { tls: tlsFilesFor(id, tls) }),
   });

@@ -10,6 +10,7 @@ const help = `
 Run one member of a replicated key-value store with locks and variables, until it is stopped. Use "synod kv" as a client. The exit code is 2 if the member fails to start or hits a fatal error.
 --config <file>        JSON configuration with the members and their data directories, identical on every machine
 --id <name>            this member's ID (default: the member with a local address)
+--insecure             listen on an address other than loopback without certificates; anyone who can reach it can read and write
 --etcd <address>       also serve the etcd API on this address, such as 127.0.0.1:2379; with --dev, the other two members use the next two ports
 --etcd-progress <seconds>  interval between progress notifications on idle etcd watches (default: 3)
 --heartbeat-interval <ms>  interval between the leader's heartbeats, in milliseconds (default: 50)
@@ -72,6 +73,7 @@ export interface ServeCommandOptions extends EtcdOptions, TraceOptions, Settings
   /** The version of synod, which the member reports in its status. */
   readonly program?: string;
   readonly dev?: boolean;
+  readonly insecure?: boolean;
   readonly data?: string;
 }
 
@@ -79,6 +81,7 @@ export interface ServeCommandOptions extends EtcdOptions, TraceOptions, Settings
 export interface ServerOptions extends EtcdOptions, TraceOptions, StoreSettings, ElectionSettings {
   readonly config: string;
   readonly id?: string;
+  readonly insecure?: boolean;
   readonly logLevel: LogLevel;
   readonly logFormat: LogFormat;
   /** The version of synod, which the member reports in its status. */

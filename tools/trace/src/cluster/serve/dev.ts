@@ -18,7 +18,7 @@ import type { ServeCommandOptions, ServerOptions, TraceOptions } from './command
 
 type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program' | 'etcd' | 'etcdProgress'> &
   TraceOptions &
-  Pick<ServerOptions, 'logFormat'> & { readonly settings: StoreSettings & ElectionSettings };
+  Pick<ServerOptions, 'logFormat' | 'insecure'> & { readonly settings: StoreSettings & ElectionSettings };
 
 /** A parsed JSON line of a member's server log. */
 type JsonLogLine = Readonly<Record<string, string | number>>;
@@ -38,6 +38,8 @@ export async function runDev(options: DevOptions): Promise<0> {
     else for (const member of readyMembers) member.signal('SIGHUP');
   };
   const work = async (signal: AbortSignal): Promise<0> => {
+    // An invalid or exposed address is refused before any data is written.
+    await etcdAddresses(options.etcd, options.insecure);
     const dir = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
     try {
       const cluster = await createDevCluster(dir, { trace, traceMaxBytes });
@@ -65,7 +67,7 @@ function rejectEarlierTraces(directory: string): void {
 
 async function run(
   cluster: DevCluster,
-  { logLevel, logFormat, program, etcd, etcdProgress, settings }: DevOptions,
+  { data, logLevel, logFormat, program, etcd, etcdProgress, insecure = false, settings }: DevOptions,
   signal: AbortSignal,
   onReady: (children: readonly Child[]) => void,
 ): Promise<0> {
@@ -76,12 +78,13 @@ async function run(
   const onLogLine = leaderAnnouncer(
     logLevel === undefined ? undefined : (line) => console.error(format(line)),
   );
-  const etcdEndpoints = etcdAddresses(etcd, runtime);
+  const etcdEndpoints = await etcdAddresses(etcd, insecure);
   const children = Object.keys(members).map((id, index) => {
     const options: ServerOptions & { readonly id: string } = {
       ...settings,
       config,
       id,
+      insecure,
       logLevel: logLevel ?? 'info',
       // This process parses the members' logs.
       logFormat: 'json',
@@ -96,11 +99,11 @@ async function run(
   try {
     await Promise.all(children.map(({ ready }) => ready));
     onReady(children);
-    for (const line of startupBanner(cluster, children, etcdEndpoints)) console.log(line);
+    for (const line of startupBanner(cluster, children, etcdEndpoints, data)) console.log(line);
     for (const [index, child] of children.entries())
       void reportExit(
         child,
-        `--config ${config} --id ${child.id}${etcdEndpoints[index] ? ` --etcd ${etcdEndpoints[index]}` : ''}${electionFlags(settings)}`,
+        `--config ${config} --id ${child.id}${etcdEndpoints[index] ? ` --etcd ${etcdEndpoints[index]}` : ''}${insecure ? ' --insecure' : ''}${electionFlags(settings)}`,
         signal,
       );
     await new Promise<void>((resolve) => {
@@ -114,17 +117,16 @@ async function run(
 }
 
 /** Returns each member's etcd address, on consecutive ports starting at `first`. @throws InputError */
-function etcdAddresses(
-  first: string | undefined,
-  { parseAddress, formatAddress }: typeof import('@synod/runtime/internal'),
-): readonly string[] {
+async function etcdAddresses(first: string | undefined, insecure?: boolean): Promise<readonly string[]> {
   if (first === undefined) return [];
+  const { parseAddress, formatAddress, rejectExposedPort } = await import('@synod/runtime/internal');
   const address = parseAddress(first);
   if (address === undefined || address.port + ids.length > 65_536)
     throw new InputError(
       'options',
       `invalid --etcd ${first}: expected HOST:PORT, such as 127.0.0.1:2379. The port must be at most 65533, because the other members use the next two.`,
     );
+  await rejectExposedPort(address, { insecure });
   return ids.map((_, index) => formatAddress({ ...address, port: address.port + index }));
 }
 
@@ -132,6 +134,7 @@ function startupBanner(
   { config, members, usesDefaultPorts }: DevCluster,
   children: readonly Child[],
   etcdEndpoints: readonly string[],
+  data: string | undefined,
 ): readonly string[] {
   const configFlag = usesDefaultPorts ? '' : ` --config ${config}`;
   const [, second] = children;
@@ -139,6 +142,9 @@ function startupBanner(
   return [
     'Started a local three-member cluster:',
     ...children.map(({ id, pid }) => `  ${id} at ${members[id]}, process ${pid}`),
+    data === undefined
+      ? 'Its data is temporary. To keep it, use --data DIRECTORY.'
+      : `Its data is in ${data}.`,
     'From another terminal:',
     `  ${synod} kv put greeting hello${configFlag}`,
     `  ${synod} kv get greeting${configFlag}`,

@@ -10,6 +10,7 @@ export async function serveCommand(options: ServeCommandOptions): Promise<0> {
   const logFormat = options.logFormat ?? (process.stderr.isTTY ? 'text' : 'json');
   const common = {
     logFormat,
+    insecure: options.insecure === true,
     ...(program !== undefined && { program }),
     ...(etcd !== undefined && { etcd }),
     ...(etcdProgress !== undefined && { etcdProgress }),

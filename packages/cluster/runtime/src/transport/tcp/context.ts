@@ -28,6 +28,8 @@ export interface TcpOptions {
   readonly limits?: Partial<Limits>;
   /** This node's certificates (default: none, and no encryption). With them, all connections use mutual TLS. */
   readonly tls?: TlsFiles;
+  /** Allows a port without `tls` on an address other than loopback. Anyone who can reach it can read and write. */
+  readonly insecure?: boolean | undefined;
   /**
    * The number or name of the membership configuration, if the nodes run a replicated log. Connections from nodes in
    * other configurations, and from single-decree Paxos nodes, are rejected.
@@ -36,7 +38,7 @@ export interface TcpOptions {
 }
 
 const optionNames = namesOf<TcpOptions>()(
-  'id cluster addresses listen random log limits tls logConfiguration',
+  'id cluster addresses listen random log limits tls insecure logConfiguration',
 );
 
 /**

@@ -203,7 +203,7 @@ function createGreeter(context: TcpContext, node: NodeId): Greeter {
   return {
     hello() {
       const { hello } = context;
-      sendsGreetings = context.greeting(node) !== undefined && version === handshakeWireVersion;
+      sendsGreetings = version === handshakeWireVersion;
       // The peer may be upgraded at any time, so the attempt after this one tries the new version again.
       version = handshakeWireVersion;
       return sendsGreetings ? { ...hello, version } : hello;

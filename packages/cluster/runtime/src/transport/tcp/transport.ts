@@ -5,17 +5,12 @@ import { RuntimeError } from '../../error.js';
 import { type Address, formatAddress } from '../address.js';
 import { createByteChannel, onDisconnect } from '../byte-channel.js';
 import { connectionLimiter } from '../connection-limiter.js';
+import { hostToBind, type PortSecurity, rejectExposedIp } from '../exposure.js';
 import { notReady } from '../handle-request.js';
 import { createByteSender, createSender } from '../sender.js';
 import { type Counters, newCounters, type Statistics } from '../statistics.js';
 import { tlsServer } from '../tls/server.js';
-import {
-  type ByteChannel,
-  type Envelope,
-  installDefaultGreeting,
-  type NextMembers,
-  type Transport,
-} from '../transport.js';
+import type { ByteChannel, ClientRequestHandler, Envelope, NextMembers, Transport } from '../transport.js';
 import { createContext, nodesOf, type TcpContext, type TcpOptions, validateTcpOptions } from './context.js';
 import { createInbound, type Inbound } from './inbound.js';
 import { createPeer, type Peer } from './peer.js';
@@ -23,6 +18,7 @@ import { createPeer, type Peer } from './peer.js';
 export interface TcpTransport extends Transport {
   readonly statistics: Statistics;
   readonly channel: ByteChannel;
+  onRequest: ClientRequestHandler;
   /** The address that the node listens on. After `start`, it has the actual port. */
   readonly address: Address;
   next(members: NextMembers): TcpTransport;
@@ -31,10 +27,13 @@ export interface TcpTransport extends Transport {
 /**
  * Connects nodes over TCP, as docs/internals/wire-protocol.md describes: each node listens, and dials every other node.
  *
- * @throws RuntimeError `bad-address`, `bad-name` or `stranger` (not a member of the cluster), before any socket is opened
+ * @throws RuntimeError `bad-address`, `bad-name`, `stranger` (not a member of the cluster) or `insecure-port`, before
+ * any socket is opened. For a host name, `start` throws `insecure-port`
  */
 export function tcpTransport(options: TcpOptions): TcpTransport {
-  return createTransport(createPort(validateTcpOptions(options, nodesOf(options.cluster))), options);
+  const address = validateTcpOptions(options, nodesOf(options.cluster));
+  rejectExposedIp(address, options);
+  return createTransport(createPort(address, options), options);
 }
 
 function createTransport(port: Port, options: TcpOptions): TcpTransport {
@@ -62,7 +61,7 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     onRequest: (request, signal) => transport.onRequest(request, signal),
     channel: input,
     fail: (error) => {
-      if (!isStopped) transport.onFailure(error);
+      if (!isStopped) transport.onFailure?.(error);
     },
   });
   const { counters, limits, nodes } = context;
@@ -80,7 +79,6 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
   const transport: TcpTransport = {
     onReceive: () => undefined,
     onRequest: notReady,
-    onFailure: () => undefined,
     statistics: counters,
     get address() {
       return port.address;
@@ -103,8 +101,6 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
       return createTransport(port, next);
     },
   };
-  // An application may wrap this transport in a custom one that does not support greetings (the identity handshake).
-  installDefaultGreeting(transport);
   return transport;
 }
 
@@ -120,7 +116,7 @@ interface Port {
   detach(context: TcpContext): Promise<void>;
 }
 
-function createPort(requested: Address): Port {
+function createPort(requested: Address, security: PortSecurity): Port {
   const sockets = new Set<Socket>();
   const contexts: TcpContext[] = [];
   let address = requested;
@@ -129,7 +125,7 @@ function createPort(requested: Address): Port {
     context: TcpContext,
   ): Promise<{ readonly server: Server; readonly inbound: Inbound }> => {
     const { server, inbound } = createPortServer(contexts, context);
-    address = await listen(server, context.id, requested);
+    address = await listen(server, context.id, requested, security);
     const fields = { node: context.id, address: formatAddress(address) };
     context.log({ level: 'info', event: 'listening', fields });
     return { server, inbound };
@@ -189,10 +185,16 @@ function createPortServer(
  *
  * @throws RuntimeError if it cannot listen
  */
-async function listen(server: Server, id: string, address: Address): Promise<Address> {
+async function listen(
+  server: Server,
+  id: string,
+  address: Address,
+  security: PortSecurity,
+): Promise<Address> {
   try {
-    await once(server.listen(address.port, address.host), 'listening');
+    await once(server.listen(address.port, await hostToBind(address, security)), 'listening');
   } catch (error) {
+    if (error instanceof RuntimeError) throw error;
     throw listenError(id, address, error as NodeJS.ErrnoException);
   }
   const bound = server.address();

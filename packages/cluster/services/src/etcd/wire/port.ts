@@ -8,6 +8,7 @@ import {
   createRateLimitedLog,
   credentials,
   formatAddress,
+  hostToBind,
   tlsServer,
 } from '@synod/runtime/internal';
 import { Connections } from './connections.js';
@@ -24,6 +25,7 @@ export interface PortOptions {
   readonly id: string;
   readonly address: Address;
   readonly tls: TlsFiles | undefined;
+  readonly insecure?: boolean | undefined;
   readonly log: NodeLog;
   /** Starts handling an API call. */
   readonly begin: StartHandler;
@@ -97,9 +99,10 @@ export async function openPort(options: PortOptions): Promise<Port> {
   });
   const connectionGuard = connectionLimiter.guard(server, { name: 'etcd', log });
   try {
-    await once(server.listen(address.port, address.host), 'listening');
+    await once(server.listen(address.port, await hostToBind(address, options)), 'listening');
   } catch (cause) {
     drain();
+    if (cause instanceof RuntimeError) throw cause;
     const { code, message: detail } = cause as NodeJS.ErrnoException;
     const reason = code === 'EADDRINUSE' ? 'the address is already in use' : detail;
     const message = `cannot serve the etcd API on ${formatAddress(address)}: ${reason}. Set "etcd" to another address.`;
