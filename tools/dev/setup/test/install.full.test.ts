@@ -316,7 +316,12 @@ describe('from the tarball, beside older versions of the optional peer dependenc
 
 it('npm pack omits old tarballs and Python caches', slow, async () => {
   const clone = join(dir, 'clone');
-  const files = ['deploy/synod.service', 'deploy/synod-0.0.0.tgz', 'examples/__pycache__/wire.pyc'];
+  const files = [
+    'deploy/synod.service',
+    'deploy/synod-0.0.0.tgz',
+    'deploy/tls/ca.key',
+    'examples/__pycache__/wire.pyc',
+  ];
   for (const file of files) {
     mkdirSync(dirname(join(clone, file)), { recursive: true });
     writeFileSync(join(clone, file), '');

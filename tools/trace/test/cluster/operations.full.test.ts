@@ -69,6 +69,25 @@ describe('the files in deploy/', () => {
     expect(compose).toBe(image);
   });
 
+  it('give each container the certificates that its configuration names, and not the key of the CA', () => {
+    const dir = mkdtempSync(join(tmpdir(), 'synod-tls-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    copyFileSync(join(deploy, 'certificates.sh'), join(dir, 'certificates.sh'));
+    expect(spawnSync('sh', [join(dir, 'certificates.sh')]).status).toBe(0);
+    const configuration = readServerConfiguration(join(deploy, 'synod.json'));
+    const compose = readFileSync(join(deploy, 'compose.yaml'), 'utf8');
+    for (const service of compose.split('hostname: ').slice(1)) {
+      const mounts = Array.from(service.matchAll(/- \.\/(tls\/\S+?):(\S+):ro/g));
+      const { tls } = memberConfiguration(configuration, service.slice(0, 2));
+      expect(mounts.map(([, , target]) => target)).toEqual(
+        expect.arrayContaining([tls?.ca, tls?.cert, tls?.key]),
+      );
+      for (const [, source = ''] of mounts)
+        expect(readFileSync(join(dir, source), 'utf8')).toContain('BEGIN');
+    }
+    expect(compose).not.toContain('ca.key');
+  });
+
   it('include a configuration that matches the host name of each container', () => {
     const configuration = readServerConfiguration(join(deploy, 'synod.json'));
     const compose = readFileSync(join(deploy, 'compose.yaml'), 'utf8');
