@@ -93,6 +93,7 @@ export async function startMachines(): Promise<Machines> {
   /** Translates the page's addresses and directories to local ones. */
   const toLocal = (text: string): string =>
     text
+      .replaceAll('127.0.0.1:7504', address('a4'))
       .replaceAll(/\b10\.0\.0\.(\d):7501\b/g, (_, index: string) => address(`a${index}`))
       .replaceAll(
         /\b127\.0\.0\.1:760(\d)\b/g,
