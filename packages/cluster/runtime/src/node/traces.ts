@@ -84,7 +84,8 @@ export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStor
 }
 
 function appendClock(file: string, clock: VectorClock): void {
-  const descriptor = openPrivateFile(file);
+  // A file system without modes would cause a warning at every step, and the trace beside this file has one already.
+  const descriptor = openPrivateFile(file, 'a', () => {});
   try {
     appendFileSync(descriptor, `\n${JSON.stringify(clock)}`);
   } finally {

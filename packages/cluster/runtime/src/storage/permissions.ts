@@ -42,11 +42,11 @@ export function makePrivateDirectory(path: string, access: Access = accessIn(sta
 }
 
 /** Opens a file for appending, and closes it to other users. With `ax`, it must not exist yet. */
-export function openPrivateFile(path: string, flags: 'a' | 'ax' = 'a'): number {
+export function openPrivateFile(path: string, flags: 'a' | 'ax' = 'a', log?: NodeLog): number {
   const access = accessIn(statSync(dirname(path)));
   const descriptor = openSync(path, flags, access.mode & 0o666);
   setOwner(path, access);
-  closeToOthers(path);
+  closeToOthers(path, log);
   return descriptor;
 }
 
