@@ -22,6 +22,19 @@ Alone == Cardinality(inside) <= 1
 ====`;
 const mutex = { module: roomFor('inside = {}') };
 const invariant = { module: roomFor('TRUE'), sections: 'INVARIANT Alone' };
+/** Every step rebuilds one variable, so the parameters do not tell what it changes. */
+const rebuilt = {
+  module: String.raw`---- MODULE Room ----
+VARIABLE pc
+P == {"a", "b", "c", "d"}
+Init == pc = [p \in P |-> "out"]
+Move(p, to) == pc' = [q \in P |-> IF q = p THEN to ELSE pc[q]]
+Tick(p) == UNCHANGED pc
+Enter(p) == (\A q \in P : pc[q] = "out") /\ Move(p, "in")
+Leave(p) == pc[p] = "in" /\ Move(p, "out")
+Next == \E p \in P : Tick(p) \/ Enter(p) \/ Leave(p)
+====`,
+};
 const twoSeats = { module: roomFor('Cardinality(inside) < 2') };
 
 /** A step is `Enter b`, or `Enter b a` if b first hears all that a knows. */
@@ -48,7 +61,7 @@ const visit = (p: string, after = p) => [`Enter ${p} ${after}`, `Leave ${p}`];
 const repeat = (count: number, ...steps: string[]) => Array.from({ length: count }, () => steps).flat();
 const rounds = (count: number) => repeat(count, ...visit('a', 'c'), ...visit('b', 'a'), ...visit('c', 'b'));
 
-describe.each([mutex, invariant])('two sections %#', (room) => {
+describe.each([mutex, invariant, rebuilt])('two sections %#', (room) => {
   it.each([
     ['at the start', ['Tick a', 'Tick b a'], []],
     ['in a streamed run', rounds(1700), rounds(20)],
@@ -56,6 +69,11 @@ describe.each([mutex, invariant])('two sections %#', (room) => {
       'after long silence',
       [...repeat(700, 'Tick a'), ...repeat(700, 'Tick b')],
       repeat(700, 'Tick a', 'Tick b'),
+    ],
+    [
+      'after many that were ordered',
+      [...repeat(99, ...visit('a')), 'Tick c a', ...repeat(1000, 'Tick a', 'Tick b')],
+      [],
     ],
   ])('%s must be ordered', async (_, before, after) => {
     const run = (heard: string) => [
@@ -86,15 +104,31 @@ it('finds three sections where two may overlap', async () => {
   ]);
 });
 
-it('says so if it cannot try every overlap', async () => {
-  const { verdict, unchecked } = await validate(
-    record(['Tick a', 'Tick b a', ...repeat(400, 'Tick a', 'Tick b')]),
-    mutex,
-  );
-  expect([verdict, unchecked]).toMatchObject([
-    'conforms',
-    [{ name: 'the order of concurrent events', status: 'waived' }],
-  ]);
+const silence = (count: number) => record(['Tick a', 'Tick b a', ...repeat(count, 'Tick a', 'Tick b')]);
+/** The invariant reads what every tick writes. */
+const racing = {
+  module: mutex.module.replace(/====$/, 'Counted == ticks >= 0\n===='),
+  sections: 'INVARIANT Counted',
+};
+
+it('tries no overlap of events that do not race', async () => {
+  expect(await validate(silence(3000), mutex)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+});
+
+it('has a doubt if it cannot try every overlap of two processes', async () => {
+  expect(await validate(silence(100), racing)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+  expect(await validate(silence(1400), racing)).toMatchObject({
+    verdict: 'could not tell',
+    unchecked: [{ waiver: 'order-dependent' }],
+  });
+});
+
+it('says so if it cannot try every overlap of three', async () => {
+  const steps = ['Tick a', 'Tick b a', ...repeat(30, 'Tick a', 'Tick b', 'Tick c')];
+  expect(await validate(record(steps), racing)).toMatchObject({
+    verdict: 'conforms',
+    unchecked: [{ name: 'the order of concurrent events', status: 'waived' }],
+  });
 });
 
 it('fails a generated run exactly if two of its sections are concurrent', async () => {
@@ -112,7 +146,7 @@ it('fails a generated run exactly if two of its sections are concurrent', async 
     const isConcurrent = entries.some((one, index) =>
       entries.slice(index + 1).some(({ clock }) => (clock[one.process] ?? 0) < one.seq + 2),
     );
-    const { verdict } = await validate(events, mutex);
+    const { verdict } = await validate(events, [mutex, invariant, rebuilt][i % 3]);
     expect(verdict, steps.join()).toBe(isConcurrent ? 'diverges' : 'conforms');
     verdicts.add(verdict);
   }

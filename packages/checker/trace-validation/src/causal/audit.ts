@@ -103,7 +103,7 @@ function orderDoubt(
   return budget.work > 0 && options.expired?.() === true ? untriedPasses : undefined;
 }
 
-function withDoubt<Found extends StreamedRun>(run: Found, doubt: Doubt): Found {
+export function withDoubt<Found extends StreamedRun>(run: Found, doubt: Doubt): Found {
   const check = remarkOn({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
   const unchecked = [...(run.report.unchecked ?? []), check];
   const doubts = [...(run.evidence?.doubts ?? []), doubt];

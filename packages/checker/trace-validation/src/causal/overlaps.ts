@@ -1,89 +1,166 @@
 // A pass tries two concurrent events in both orders, but perhaps with the end of a critical section between them. So this
-// search stops a process after each of its events, and lets each other process go on until it needs the next one.
+// search stops a process after an event, and lets the processes that the event races with go on until they hear of it.
 import type { SearchOptions } from '../search/search.js';
+import { precedes } from '../stamps.js';
 import type { BlockMatcher } from '../stream/block-matcher.js';
 import type { Checkpoint } from '../stream/checkpoint.js';
-import { blockEvents } from '../stream/sizes.js';
+import { blockEvents, maxKeptEvents } from '../stream/sizes.js';
 import { TakenSteps } from '../stream/taken-steps.js';
 import type { TraceEvent } from '../trace.js';
 import { type Detour, type Logs, legOf } from './passes.js';
 import type { ProcessLogs } from './process-logs.js';
+import { type Races, racesIn } from './races.js';
 import { advance } from './screen.js';
 
-/** Processes that seldom communicate have quadratically many concurrent pairs, so steps are rationed. */
+/** If no overlap fails: whether all were tried, or all of two processes, or not even those. */
+export type OverlapsTried = 'all' | 'pairs' | 'some';
+
+/** Turns an order that has failed in the search into a result, or returns undefined if it conforms after all. */
+type Confirm<Failure> = (detour: Detour) => Failure | undefined;
+
+/** The steps that are left for one kind of overlap. An overlap that has begun is finished, so this may be negative. */
 interface Ration {
   steps: number;
 }
 
-/** What each action starts with, besides the length of the run. A frequent action then cannot starve a rare one. */
-const initialSteps = 10_000;
-/** What the second legs after an event add, so that the end of a long run is searched too. */
-const stepsPerEvent = 128;
-/** For the legs after the second, in which three or more sections overlap. */
-const deepSteps = 1000;
+/** Processes that race for long without communicating have quadratically many overlaps. */
+const [pairSteps, pairStepsPerPassStep] = [2_000_000, 64];
+/** Those of three or more processes are exponentially many. Each event adds a step, for the end of a long run. */
+const deepSteps = 2000;
 
-/** An order that may fail. Otherwise, whether every two concurrent events were tried. */
-export function findOverlap(
+/** Some processes go on, one after the other, while others are stopped. */
+interface Overlap {
+  readonly stops: readonly TraceEvent[];
+  /** The order up to the last stop. */
+  readonly route: () => Detour;
+  readonly from: Checkpoint;
+  /** The processes that go on. They share one order: an event that has not heard of a section's start does not end it. */
+  readonly lanes: readonly number[];
+  readonly ration: Ration;
+}
+
+export function findOverlap<Failure extends object>(
   run: ProcessLogs,
   matcher: BlockMatcher,
   options: SearchOptions,
-): Detour | boolean {
-  const { processes } = run;
-  const stepsPerLeg = Math.ceil(stepsPerEvent / Math.max(8, processes.length));
-  const rations = new Map<string | undefined, Ration>();
-  const deep: Ration = { steps: deepSteps + run.length };
-  // The legs read far apart, so each has its own buffers.
-  const logsByLeg: Logs[] = [];
-  const cut = new Map<string, number>();
-  let isComplete = true;
+  confirm: Confirm<Failure>,
+): Failure | OverlapsTried {
+  if (matcher.start === undefined) return 'some';
+  const search = new OverlapSearch(run, matcher, options, confirm);
+  const start = { stops: [], route: () => [], from: { ...matcher.start, taken: new TakenSteps() } };
+  for (const lane of run.processes.keys()) {
+    const failure = search.walk({ ...start, lanes: [lane], ration: { steps: Infinity } });
+    if (failure !== undefined) return failure;
+  }
+  return search.tried;
+}
 
-  function branch(legs: Detour, from: Checkpoint, ration: Ration): Detour | undefined {
-    for (const process of processes) {
-      if (legs.some((leg) => leg.process === process)) continue;
-      if (legs.length === 1) ration.steps = Math.max(0, ration.steps) + stepsPerLeg;
-      const before = new Map<string, number>();
-      const found = walk(legs, process, from, ration, before);
-      if (found !== undefined) return found;
-      for (const [name, count] of before) cut.set(name, count);
-      if (legs.length === 0) cut.clear();
-    }
-    return undefined;
+class OverlapSearch<Failure> {
+  tried: OverlapsTried = 'all';
+  readonly #run: ProcessLogs;
+  readonly #processes: readonly string[];
+  readonly #matcher: BlockMatcher;
+  readonly #options: SearchOptions;
+  readonly #confirm: Confirm<Failure>;
+  readonly #races: Races;
+  /** By the number of stops. They read far apart, so each has its own buffers. */
+  readonly #logs: Logs[] = [];
+  readonly #scanned: Logs;
+  readonly #cut = new Map<string, number>();
+  /** For each process, a number of events that are known not to have heard of the first stop. */
+  #unaware: number[] = [];
+  #taken = 0;
+  readonly #pairs: Ration;
+  readonly #deep: Ration = { steps: deepSteps };
+
+  constructor(run: ProcessLogs, matcher: BlockMatcher, options: SearchOptions, confirm: Confirm<Failure>) {
+    this.#run = run;
+    this.#processes = run.processes;
+    this.#matcher = matcher;
+    this.#options = options;
+    this.#confirm = confirm;
+    this.#scanned = run.open();
+    this.#races = racesIn(run.open(), matcher);
+    this.#pairs = { steps: pairSteps + pairStepsPerPassStep * run.length * run.processes.length };
   }
 
-  /** @param before receives the entries of the cut that this leg changes */
-  function walk(
-    legs: Detour,
-    process: string,
-    from: Checkpoint,
-    ration: Ration,
-    before: Map<string, number>,
-  ): Detour | undefined {
+  walk({ stops, route, from, lanes, ration }: Overlap): Failure | undefined {
+    const logs = (this.#logs[stops.length] ??= this.#run.open());
+    const before = new Map(this.#cut);
+    const legs: Detour[number][] = [];
+    const order = (): Detour => [...route(), ...legs];
     const pass = { observer: null, checkpoint: from };
     const block: TraceEvent[] = [];
-    const fails = (): boolean =>
-      block.length > 0 && advance(pass, block.splice(0), matcher, options) !== undefined;
-    const failed = (): Detour => [...legs, { process, seq: Infinity }];
-    for (const event of legOf((logsByLeg[legs.length] ??= run.open()), process, cut)) {
-      const { process: owner = '', seq = 0, action } = event;
-      before.getOrInsert(owner, seq);
-      if (legs.some((leg) => leg.process === owner)) break;
-      // With too many hidden steps, a rejection proves nothing.
-      if (--ration.steps < 0 || !pass.checkpoint.isExhaustive) {
-        isComplete &&= ration === deep;
-        break;
+    let isLost = false;
+    let failure: Failure | undefined;
+    const flush = (): void => {
+      const events = block.splice(0);
+      if (isLost || events.length === 0) return;
+      isLost = advance(pass, events, this.#matcher, this.#options) !== undefined;
+      ration.steps -= isLost ? this.#run.length : events.length;
+      this.#matcher.isLong ||= (this.#taken += events.length) > maxKeptEvents;
+    };
+    if (stops.length === 0) this.#unaware = this.#processes.map(() => 0);
+    for (const lane of lanes)
+      for (const event of legOf(logs, this.#processes[lane] as string, this.#cut)) {
+        const { process = '', seq = 0 } = event;
+        if (failure !== undefined || stops.some((stop) => precedes(stop, event, 'causal'))) {
+          this.#cut.set(process, seq);
+          break;
+        }
+        block.push(event);
+        if (legs.at(-1)?.process === process) legs.pop();
+        legs.push({ process, seq });
+        const next = (stops.length > 0 || process === this.#processes[lane]) && this.#overlapAt(stops, event);
+        if (next || block.length >= blockEvents) flush();
+        if (!next) continue;
+        // After a wrong guess of hidden steps, no state is left to go on from.
+        if (isLost) this.#skip(next.ration);
+        else failure = this.walk({ ...next, stops: [...stops, event], route: order, from: pass.checkpoint });
       }
-      block.push(event);
-      const stops =
-        owner === process && legs.length + 1 < processes.length && (legs.length === 0 || deep.steps > 0);
-      if ((stops || block.length >= blockEvents) && fails()) return failed();
-      if (!stops) continue;
-      const next = legs.length > 0 ? deep : rations.getOrInsert(action, { steps: initialSteps + run.length });
-      const found = branch([...legs, { process, seq }], pass.checkpoint, next);
-      if (found !== undefined) return found;
-    }
-    return fails() ? failed() : undefined;
+    // Without a stop, this order is a pass.
+    if (stops.length > 0 && failure === undefined) flush();
+    this.#cut.clear();
+    for (const [process, count] of before) this.#cut.set(process, count);
+    return failure ?? (isLost ? this.#confirm(order()) : undefined);
   }
 
-  if (matcher.start === undefined) return false;
-  return branch([], { ...matcher.start, taken: new TakenSteps() }, { steps: Infinity }) ?? isComplete;
+  /** The processes that go on if this event is a further stop, unless it has no race or its ration is used up. */
+  #overlapAt(stops: readonly TraceEvent[], event: TraceEvent): Pick<Overlap, 'lanes' | 'ration'> | undefined {
+    const ration = stops.length === 0 ? this.#pairs : this.#deep;
+    if (stops.length === 0) this.#deep.steps += 1;
+    if (this.tried === 'some' || (ration === this.#deep && ration.steps <= 0 && this.tried !== 'all'))
+      return undefined;
+    const lanes = this.#rivals(stops, event);
+    if (lanes.length === 0) return undefined;
+    return ration.steps > 0 ? { lanes, ration } : this.#skip(ration);
+  }
+
+  #skip(ration: Ration): undefined {
+    this.tried = ration === this.#pairs ? 'some' : 'pairs';
+  }
+
+  /** The other processes that have an event which races with this one, and is concurrent with the stops too. */
+  #rivals(stops: readonly TraceEvent[], event: TraceEvent): readonly number[] {
+    const processes = this.#processes;
+    const [first = event] = stops;
+    const cut = processes.map((process) => this.#cut.get(process) ?? 0);
+    const firsts = this.#races(processes.indexOf(event.process ?? ''), event.seq ?? 0, cut);
+    return [...processes.keys()].filter((lane) => {
+      const [process, seq = Infinity] = [processes[lane] as string, firsts[lane]];
+      if (process === event.process || !this.#isUnaware(first, lane, seq)) return false;
+      const rival = first === event ? undefined : this.#scanned.get(process)?.at(seq);
+      return rival === undefined || ![...stops, event].some((stop) => precedes(stop, rival, 'causal'));
+    });
+  }
+
+  /** What has not heard of one event has not heard of the next, so this reads each log once for all stops of a process. */
+  #isUnaware(stop: TraceEvent, lane: number, seq: number): boolean {
+    const log = this.#scanned.get(this.#processes[lane] as string) ?? [];
+    if (seq >= log.length) return false;
+    let count = this.#unaware[lane] as number;
+    while (count <= seq && !precedes(stop, log.at(count) as TraceEvent, 'causal')) count += 1;
+    this.#unaware[lane] = count;
+    return seq < count;
+  }
 }

@@ -41,11 +41,14 @@ export function* legOf(logs: Logs, process: string, cut: Map<string, number>): G
     const index = cut.get(name) ?? 0;
     return index < log.length ? log.at(index) : undefined;
   };
+  const nextTimes = new Map<string, number>();
+  const timeOf = (name: string): number => {
+    const next = nextOf(name);
+    return next === undefined ? Infinity : ownTime(next);
+  };
   const causeOf = ({ process: own, clock }: TraceEvent): TraceEvent | undefined => {
-    for (const [name, count] of clock ?? []) {
-      const other = name === own ? undefined : nextOf(name);
-      if (other !== undefined && ownTime(other) <= count) return other;
-    }
+    for (const [name, count] of clock ?? [])
+      if (name !== own && nextTimes.getOrInsertComputed(name, timeOf) <= count) return nextOf(name);
     return undefined;
   };
   const firsts = cut.size === 0 ? Array.from(logs.keys(), nextOf) : [];
@@ -53,6 +56,7 @@ export function* legOf(logs: Logs, process: string, cut: Map<string, number>): G
   for (let event = origin ?? nextOf(process); event !== undefined; event = nextOf(process)) {
     for (let cause = causeOf(event); cause !== undefined; cause = causeOf(event)) event = cause;
     cut.set(event.process ?? '', (event.seq ?? 0) + 1);
+    nextTimes.delete(event.process ?? '');
     yield event;
   }
 }

@@ -13,8 +13,11 @@ import { CausalBuffer } from '../stream/causal-order.js';
 import type { StreamValidator } from '../stream/run-validator.js';
 import { maxExplainedEvents, maxKeptEvents } from '../stream/sizes.js';
 import { reportError, reportWindow, type StreamedRun } from '../stream/window-report.js';
+import { untriedOverlaps } from '../text/causal.js';
 import type { TraceEvent } from '../trace.js';
+import { withDoubt } from './audit.js';
 import { findOverlap } from './overlaps.js';
+import type { Detour } from './passes.js';
 import { ProcessLogs } from './process-logs.js';
 import { type PassRequest, reportPass } from './report-pass.js';
 import { findFailingPasses, type PassEnd } from './screen.js';
@@ -111,11 +114,14 @@ export class CausalValidator implements StreamValidator {
     // A model that cannot stream has the space in which a pass was validated. The report confirms what is found there.
     const space = result?.validation.space;
     const matcher = opened ?? (space && new BlockMatcher({ ...log.header, order: 'total' }, space, options));
-    const found = matcher !== undefined && findOverlap(this.#logs, matcher, options);
-    if (found === true) return run;
-    const overlap = found === false ? run : reportPass(this.#request, this.#logs, found);
-    if (overlap.report.verdict !== 'conforms') return overlap;
-    const limit = remarkOn({ kind: 'comparison', name: 'the order of concurrent events' }, 'some-overlaps');
+    const confirm = (detour: Detour): StreamedRun | undefined => {
+      const overlap = reportPass(this.#request, this.#logs, detour);
+      return overlap.report.verdict === 'conforms' ? undefined : overlap;
+    };
+    const found = matcher === undefined ? 'some' : findOverlap(this.#logs, matcher, options, confirm);
+    if (typeof found === 'object') return found;
+    if (found !== 'pairs') return found === 'all' ? run : withDoubt(run, untriedOverlaps);
+    const limit = remarkOn({ kind: 'comparison', name: untriedOverlaps.name }, 'some-overlaps');
     return { ...run, report: { ...report, unchecked: [...(report.unchecked ?? []), limit] } };
   }
 

@@ -1,4 +1,4 @@
-import type { StateSpace } from '@synod/state-space/internal';
+import { limitError, type StateSpace } from '@synod/state-space/internal';
 import { findOverlap } from '../causal/overlaps.js';
 import { eventsOf, passHeader } from '../causal/passes.js';
 import { ProcessLogs } from '../causal/process-logs.js';
@@ -6,6 +6,7 @@ import { traceOf } from '../events.js';
 import { checkSearchOptions } from '../search/options.js';
 import type { SearchOptions } from '../search/search.js';
 import { BlockMatcher } from '../stream/block-matcher.js';
+import { untriedOverlaps } from '../text/causal.js';
 import type { Trace } from '../trace.js';
 import { type Validation, validateRun } from './validate.js';
 
@@ -22,8 +23,7 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   const validation = validateRun({ trace, space }, options);
   if (!validation.outcome.conforms) return validation;
   const overlap = trace.header.order === 'causal' ? validateOverlap(trace, space, options) : undefined;
-  if (overlap?.outcome.conforms === false) return overlap;
-  return { ...validation, warnings: [...validation.warnings, ...ignored] };
+  return overlap ?? { ...validation, warnings: [...validation.warnings, ...ignored] };
 }
 
 function validateOverlap(trace: Trace, space: StateSpace, options: SearchOptions): Validation | undefined {
@@ -32,11 +32,12 @@ function validateOverlap(trace: Trace, space: StateSpace, options: SearchOptions
     ...options,
     invariants: false,
   });
-  const found = findOverlap(logs, matcher, options);
-  if (typeof found === 'boolean') return undefined;
   const header = passHeader(trace.header, null, logs.gap);
-  return validateRun(
-    { trace: traceOf({ ...trace, header }, [...eventsOf(logs.open(), found)]), space },
-    options,
-  );
+  const found = findOverlap(logs, matcher, options, (detour) => {
+    const events = [...eventsOf(logs.open(), detour)];
+    const overlap = validateRun({ trace: traceOf({ ...trace, header }, events), space }, options);
+    return overlap.outcome.conforms ? undefined : overlap;
+  });
+  if (found === 'some') throw limitError(untriedOverlaps.reason, trace.header.place);
+  return typeof found === 'object' ? found : undefined;
 }

@@ -1,4 +1,4 @@
-import { InPlaceState } from '@synod/compiler/internal';
+import { type Access, type Footprint, InPlaceState } from '@synod/compiler/internal';
 import { memoize, once, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
@@ -16,6 +16,7 @@ import {
 import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import { Binder, type EventKind, satisfiesChecks } from '../search/bind.js';
 import type { Matcher } from '../search/matcher.js';
+import { eventFootprints } from '../search/partial/event-footprints.js';
 import { PartialOrderSearch } from '../search/partial/partial-order.js';
 import {
   defaultMaxFrontier,
@@ -158,6 +159,13 @@ export class BlockMatcher {
       .add(this.#epoch.space)
       .warnings(events, isAtLimit)
       .map((warning) => warning + cause);
+  }
+
+  /** What each event, and the checks that it affects, may read and write. Undefined if that is not known. */
+  footprints(select: (step: Footprint) => readonly Access[]): ((event: TraceEvent) => Footprint) | undefined {
+    const binder = new Binder(this.#space, this.#header);
+    const footprintOf = eventFootprints(this.#prototype, this.#epoch.evaluator.names, select);
+    return footprintOf && ((event) => footprintOf(binder.resolve(event)));
   }
 
   /** @throws InputError if an event uses a name that the specification lacks */

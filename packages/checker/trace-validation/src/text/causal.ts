@@ -48,6 +48,12 @@ export const untriedPasses: Doubt = {
   reason: 'time ran out before the orders in which the processes heard of them were tried',
 };
 
+export const untriedOverlaps: Doubt = {
+  ...untriedPasses,
+  reason:
+    'the processes race too often without hearing of each other to try every overlap of two critical sections',
+};
+
 export function reorderedFor(checks: readonly string[]): Doubt {
   return {
     ...untriedPasses,

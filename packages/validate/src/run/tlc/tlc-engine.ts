@@ -170,7 +170,7 @@ async function reportJob(
   if (trace.header.order !== 'causal' || report.verdict !== 'conforms') return report;
   // TLC has seen only the passes. A built-in engine searches for sections that overlap.
   const searched = await explain();
-  return searched.verdict === 'conforms' ? report : searched;
+  return combinePasses({ report }, { report: searched }).report;
 }
 
 async function matchOutcome(

@@ -42,7 +42,7 @@ export class AccessIndex {
   readonly #starts: number[][] = [];
   #maxLength = 0;
 
-  private constructor(footprintOf: AccessIndex['footprintOf'], isDeterministic: boolean) {
+  constructor(footprintOf: AccessIndex['footprintOf'], isDeterministic: boolean) {
     this.footprintOf = footprintOf;
     this.isDeterministic = isDeterministic;
   }

@@ -31,19 +31,26 @@ export const mayInterfere: Relation = (own, other) => {
 const noStep: Footprint = { accesses: [], isDeterministic: true, isRefuted: () => false };
 
 /**
- * Returns the footprints of events, with their observations, the hidden steps that they may need, and the checks that
- * the matcher enforces. Undefined if they are not known.
+ * Returns the footprints of events, with their observations, the hidden steps that they may need, and some checks.
+ * Undefined if they are not known.
+ *
+ * @param checks by default, those that the matcher enforces
+ * @param select the accesses of a step that matter to the caller
  */
-export function eventFootprints({ space, hidden }: Matcher): ((kind: EventKind) => Footprint) | undefined {
+export function eventFootprints(
+  { space, hidden }: Matcher,
+  checks?: readonly string[],
+  select: (step: Footprint) => readonly Access[] = ({ accesses }) => accesses,
+): ((kind: EventKind) => Footprint) | undefined {
   const { footprints: analyse, enforced = () => [] } = renewalOf(space);
   const footprints = analyse?.();
-  const names = enforced();
+  const names = checks ?? enforced();
   const ofChecks = names && footprints?.ofChecks(names);
   if (footprints === undefined || ofChecks === undefined) return undefined;
-  const withChecks = ({ accesses, isDeterministic }: Footprint): Access[] => {
-    const all = [...accesses];
-    for (const instance of accesses.filter(isWrite).flatMap(ofChecks))
-      all.push(instance, { ...instance, type: isDeterministic ? 'guard' : 'read' });
+  const withChecks = (step: Footprint): Access[] => {
+    const all = [...select(step)];
+    for (const instance of all.filter(isWrite).flatMap(ofChecks))
+      all.push(instance, { ...instance, type: step.isDeterministic ? 'guard' : 'read' });
     return all;
   };
   // A hidden step may be taken any number of times.
