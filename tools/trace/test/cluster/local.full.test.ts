@@ -34,7 +34,8 @@ describe('synod cluster', () => {
     const file = join(data, 'merged', merged);
     expect(readFileSync(file, 'utf8')).toContain('"order":"clock"');
     // The merged files are ordinary traces.
-    expect((await synod(['validate', file, '--deny', 'no-decisions'])).status).toBe(0);
+    expect((await synod(['validate', file])).status).toBe(0);
+    // The decisions are checked too.
     writeFileSync(file, readFileSync(file, 'utf8').replace('"chosen":{"#contains":["', '$&not '));
     expect(await synod(['validate', file])).toMatchObject({
       status: 1,
