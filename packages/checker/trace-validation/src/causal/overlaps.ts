@@ -89,15 +89,14 @@ class OverlapSearch<Failure> {
     const before = new Map(this.#cut);
     const legs: Detour[number][] = [];
     const order = (): Detour => [...route(), ...legs];
-    const pass = { observer: null, checkpoint: from };
+    const pass = { observer: null, checkpoint: from, isLost: false };
     const block: TraceEvent[] = [];
-    let isLost = false;
     let failure: Failure | undefined;
     const flush = (): void => {
       const events = block.splice(0);
-      if (isLost || events.length === 0) return;
-      isLost = advance(pass, events, this.#matcher, this.#options) !== undefined;
-      ration.steps -= isLost ? this.#run.length : events.length;
+      if (pass.isLost || events.length === 0) return;
+      pass.isLost = advance(pass, events, this.#matcher, this.#options) !== undefined;
+      ration.steps -= pass.isLost ? this.#run.length : events.length;
       this.#matcher.isLong ||= (this.#taken += events.length) > maxKeptEvents;
     };
     if (stops.length === 0) this.#unaware = this.#processes.map(() => 0);
@@ -115,14 +114,14 @@ class OverlapSearch<Failure> {
         if (next || block.length >= blockEvents) flush();
         if (!next) continue;
         // After a wrong guess of hidden steps, no state is left to go on from.
-        if (isLost) this.#skip(next.ration);
+        if (pass.isLost) this.#skip(next.ration);
         else failure = this.walk({ ...next, stops: [...stops, event], route: order, from: pass.checkpoint });
       }
     // Without a stop, this order is a pass.
     if (stops.length > 0 && failure === undefined) flush();
     this.#cut.clear();
     for (const [process, count] of before) this.#cut.set(process, count);
-    return failure ?? (isLost ? this.#confirm(order()) : undefined);
+    return failure ?? (pass.isLost ? this.#confirm(order()) : undefined);
   }
 
   /** The processes that go on if this event is a further stop, unless it has no race or its ration is used up. */
