@@ -116,7 +116,7 @@ it('tries no overlap of events that do not race', async () => {
 });
 
 it('has a doubt if it cannot try every overlap of two processes', async () => {
-  expect(await validate(silence(100), racing)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+  expect(await validate(silence(100), racing)).toMatchObject({ verdict: 'conforms' });
   expect(await validate(silence(1400), racing)).toMatchObject({
     verdict: 'could not tell',
     unchecked: [{ waiver: 'order-dependent' }],
@@ -129,6 +129,46 @@ it('says so if it cannot try every overlap of three', async () => {
     verdict: 'conforms',
     unchecked: [{ name: 'the order of concurrent events', status: 'waived' }],
   });
+});
+
+it('passes processes that repeat themselves without hearing of each other', async () => {
+  const steps = ['Tick a', 'Tick b a', ...repeat(1500, ...visit('a'), ...visit('b'))];
+  expect(await validate(record(steps), twoSeats)).toMatchObject({ verdict: 'conforms' });
+});
+
+// The step that fails comes after the one that races.
+it.each([
+  ['a leader', "x' = p /\\ UNCHANGED my", 'x = p /\\ UNCHANGED <<x, my>>', '"a"'],
+  [
+    'a version',
+    "my' = [my EXCEPT ![p] = x] /\\ UNCHANGED x",
+    "my[p] = x /\\ x' = x + 1 /\\ UNCHANGED my",
+    '0',
+  ],
+  ['a fence', "x' = x + 1 /\\ my' = [my EXCEPT ![p] = x + 1]", 'my[p] = x /\\ UNCHANGED <<x, my>>', '0'],
+  ['a swap', "x' = 1 /\\ my' = [my EXCEPT ![p] = x]", "my[p] = 0 /\\ x' = 0 /\\ UNCHANGED my", '0'],
+  ['a queue', "x' = Append(x, p) /\\ UNCHANGED my", "Head(x) = p /\\ x' = Tail(x) /\\ UNCHANGED my", '<<>>'],
+  ['a stack', "x' = p /\\ my' = [my EXCEPT ![p] = x]", "x = p /\\ x' = my[p] /\\ UNCHANGED my", '"none"'],
+])('finds two sections that rely on %s', async (_, enter, leave, start) => {
+  const module = String.raw`---- MODULE Room ----
+EXTENDS Integers, Sequences
+VARIABLES x, my
+Init == x = ${start} /\ my = [p \in {"a", "b"} |-> 0]
+Tick(p) == UNCHANGED <<x, my>>
+Enter(p) == ${enter}
+Leave(p) == ${leave}
+Next == \E p \in {"a", "b"} : Tick(p) \/ Enter(p) \/ Leave(p)
+====`;
+  const section = (p: string, heard: string) => [
+    `Enter ${p} ${heard}`,
+    ...repeat(40, `Tick ${p}`),
+    `Leave ${p}`,
+  ];
+  const run = (heard: string) => ['Tick a', 'Tick b a', ...section('a', 'a'), ...section('b', heard)];
+  expect([await verdictOf(run('b'), { module }), await verdictOf(run('a'), { module })]).toEqual([
+    'diverges',
+    'conforms',
+  ]);
 });
 
 it('fails a generated run exactly if two of its sections are concurrent', async () => {

@@ -59,7 +59,7 @@ export const doubts = {
   /**
    * A run with `"order": "clock"` conforms, but not in the order in which one of its processes received the events.
    * Either the program has a bug, or its processes communicate without a clock. With `"causal"`: the
-   * [search for overlaps](trace-validation.md#passes) of two processes did not finish.
+   * [search for overlaps](trace-validation.md#passes) did not finish.
    */
   'order-dependent': 'the run conforms in only some of the orders that its clocks allow',
   /** No run of the command commits an entry or decides a value. */

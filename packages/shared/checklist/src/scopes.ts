@@ -22,7 +22,8 @@ export const scopes = {
   'after-prefix': 'these events follow the longest consistent prefix of the traces',
   'ambiguous-restart': 'the trace does not tell which queued writes survived',
   'unordered-nodes': 'without clocks, a step that comes too early is found only if its quorum never follows',
-  'some-overlaps': 'the clocks allow too many orders to try every overlap of three or more processes',
+  'some-overlaps':
+    'the clocks allow too many orders to try every overlap in which two processes pause at once',
   'waived-rule': 'the trace waives it',
   'unjoined-files': 'each file was taken as a run of its own. If they are one run, pass --together',
   'other-shards': 'left to the other shards',

@@ -45,6 +45,8 @@ export interface Access<Value = PartialValue> extends Location<Value> {
   readonly isPresent?: boolean | undefined;
   /** Whether a write may not happen. */
   readonly isConditional?: boolean | undefined;
+  /** In an assignment, the variable that gets the value. */
+  readonly feeds?: number | undefined;
 }
 
 type Place = Location<Formula>;

@@ -167,8 +167,9 @@ function footprintOf(branches: readonly BoundBranch[]): Footprint {
     const add = (clause: Clause, isGuard: boolean): void => {
       const isConditional = others.length > 0 && !isCommon(clause);
       if (branch !== first && !isConditional) return;
+      const feeds = clause.accesses.find(({ type }) => type !== 'read' && type !== 'guard')?.variable;
       for (const access of clause.accesses)
-        accesses.push(bound(access, branch.bindings, isGuard, isConditional));
+        accesses.push(bound(access, branch.bindings, isGuard, isConditional, feeds));
     };
     for (const clause of branch.conditions)
       add(clause, isDeterministic || (isCommon(clause) && !clause.readsNext));
@@ -181,7 +182,13 @@ function footprintOf(branches: readonly BoundBranch[]): Footprint {
   return { accesses, isDeterministic, isRefuted };
 }
 
-function bound(access: Access<Formula>, bindings: Bindings, isGuard = false, isConditional = false): Access {
+function bound(
+  access: Access<Formula>,
+  bindings: Bindings,
+  isGuard = false,
+  isConditional = false,
+  feeds?: number,
+): Access {
   const { variable, aspect, type, trend, tests, isPresent } = access;
   const value = access.value && evaluate(access.value, bindings);
   return {
@@ -193,6 +200,7 @@ function bound(access: Access<Formula>, bindings: Bindings, isGuard = false, isC
     tests,
     value,
     isPresent,
+    feeds,
     isConditional: isConditional || access.isConditional,
   };
 }

@@ -394,7 +394,7 @@ export function qualifyOperator(name: string, operators: readonly string[]): str
   return qualified.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
 }
 
-function kindKey({ action, parameters, step, state, derived }: BoundEvent): string {
+export function kindKey({ action, parameters, step, state, derived }: BoundEvent): string {
   const parameterKeys =
     parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(({ json }) => json);
   return JSON.stringify([

@@ -95,6 +95,7 @@ export class BlockMatcher {
   readonly #scans = new ScanTally();
   readonly #warnings = new Set<string>();
   #epoch: Epoch;
+  #epochs = 0;
   /** The position from which memoizing is tried again, after the events did not repeat. */
   #memoizesFrom = 0;
   #hasReordered = false;
@@ -166,6 +167,11 @@ export class BlockMatcher {
     const binder = new Binder(this.#space, this.#header);
     const footprintOf = eventFootprints(this.#prototype, this.#epoch.evaluator.names, select);
     return footprintOf && ((event) => footprintOf(binder.resolve(event)));
+  }
+
+  /** Checkpoints with equal keys match the same events. Undefined once a check has failed in some behaviour. */
+  keyOf({ states, restricted }: Checkpoint): string | undefined {
+    return restricted.size > 0 ? undefined : `${this.#epochs} ${states.map(this.#epoch.renewal.load).join()}`;
   }
 
   /** @throws InputError if an event uses a name that the specification lacks */
@@ -309,6 +315,7 @@ export class BlockMatcher {
   }
 
   #createEpoch(space: ExtendedSpace, previous: SafetyEvaluator, memoizes: boolean): Epoch {
+    this.#epochs += 1;
     const binder = new Binder(this.#space, this.#header);
     return new Epoch(
       { space, binder, evaluator: previous.movedTo(space), prototype: this.#prototype, memoizes },
