@@ -51,3 +51,22 @@ it('a write to a full disk takes at most half of the space that is left', async 
   await disk.check();
   expect(disk.allocate(500)).toBe(true);
 });
+
+it('a disk that is too small for the margin resumes once it has kept the reserve for five checks', async () => {
+  let free = 0;
+  const disk = createDiskSpaceMonitor({
+    id: 'a1',
+    freeBytes: async () => free,
+    reserveBytes: () => 256 * 2 ** 20,
+    peerDisks: () => new Map(),
+    isQuorum: () => true,
+    log: () => {},
+  });
+  const paused = [];
+  for (const megabytes of [100, 290, 290, 260, 290, 290, 290, 290, 290, 290, 260]) {
+    free = megabytes * 1e6;
+    await disk.check();
+    paused.push(Number(disk.isPausedForSpace));
+  }
+  expect(paused.join('')).toBe('11111111001');
+});

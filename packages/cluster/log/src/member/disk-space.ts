@@ -37,6 +37,9 @@ export interface DiskSpaceMonitor {
  */
 const maxHysteresisBytes = 67_108_864;
 
+/** A small disk may never have that margin, so the reserve alone suffices after this many consecutive checks. */
+const steadyChecks = 5;
+
 /** The space that a full disk keeps for promises, segment headers and a restart. */
 const floorBytes = 32_768;
 
@@ -51,6 +54,7 @@ export function createDiskSpaceMonitor({
 }: DiskSpaceOptions): DiskSpaceMonitor {
   let isFull = false;
   let leftBytes = 0;
+  let checksWithReserve = 0;
   const membersWithSpace = (): ReadonlySet<NodeId> => {
     const peersWithSpace = [...peerDisks()].flatMap(([other, full]) => (full ? [] : [other]));
     return new Set(isFull ? peersWithSpace : [id, ...peersWithSpace]);
@@ -69,10 +73,11 @@ export function createDiskSpaceMonitor({
       const bytes = await measure(neededBytes).catch(() => undefined);
       if (bytes === undefined) return;
       leftBytes = bytes - floorBytes;
-      const isFullNow = bytes < neededBytes;
+      checksWithReserve = bytes < minFreeBytes ? 0 : checksWithReserve + 1;
+      const isFullNow = bytes < neededBytes && checksWithReserve < steadyChecks;
       if (isFullNow === isFull) return;
       isFull = isFullNow;
-      const [freeMib, neededMib] = [bytes, resumeThreshold].map((size) => Math.round(size / 2 ** 20));
+      const [freeMib, neededMib] = [bytes, minFreeBytes].map((size) => Math.round(size / 2 ** 20));
       const fields = { node: id, free: bytes };
       if (isFull) {
         const message = `${id} is low on disk space: ${freeMib} MiB free, but ${neededMib} MiB required to participate`;
