@@ -40,10 +40,9 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
   return {
     Status: async () => statusResponse(member),
     async Defragment() {
-      const { service, reclaimSpace } = member.context;
       // The snapshot should include a compaction through another member. As in etcd, it needs no quorum, though.
-      if (member.status.leader !== undefined) await service.readBarrier().catch(() => {});
-      await reclaimSpace();
+      if (member.status.leader !== undefined) await member.tryReadBarrier().catch(() => {});
+      await member.context.reclaimSpace();
       return {};
     },
     Hash: async (_, call) => ({ header: member.header(), hash: (await computeHash(member, 0, call)).hash }),

@@ -12,10 +12,11 @@ import type { KeyValue, StoreSize } from '../store/commands.js';
 import type { CommandV2, QueryV2, ResultV2 } from '../store/commands-v2.js';
 import type { State } from '../store/state.js';
 import { stateQuery } from '../store/state-machine.js';
+import { withTimeout } from '../util/async.js';
 import { clusterIdOf, memberIdOf, termOf } from './ids.js';
 import type { RangeBudget } from './ranges/range-budget.js';
 import type { Call } from './wire/call.js';
-import { etcdError } from './wire/errors.js';
+import { EtcdError, etcdError } from './wire/errors.js';
 import type { Outgoing } from './wire/schema.js';
 
 /** The components of the local member, and the options for connecting to its peers. */
@@ -119,7 +120,7 @@ export class EtcdMember {
     for (;;) {
       if (this.status.leader === undefined) await this.waitForLeader(call, deadline);
       try {
-        return await this.context.service.readBarrier();
+        return await this.tryReadBarrier(deadline);
       } catch {
         await this.#sleepBeforeRetry(call, deadline);
       }
@@ -135,11 +136,19 @@ export class EtcdMember {
     const deadline = performance.now() + this.timeouts.requestMs;
     if (leader === undefined) return this.readBarrier(call, deadline);
     try {
-      await this.context.service.readBarrier();
-    } catch {
+      await this.tryReadBarrier(deadline);
+    } catch (error) {
+      if (error instanceof EtcdError) throw error;
       if ((await this.waitForLeader(call, deadline)) !== leader) throw etcdError('leader-changed');
       await this.readBarrier(call, deadline);
     }
+  }
+
+  /** One attempt of `readBarrier`. */
+  tryReadBarrier(deadline: number = performance.now() + this.timeouts.requestMs): Promise<void> {
+    // Node keeps one list of timers per duration.
+    const remainingMs = Math.max(1, Math.ceil(deadline - performance.now()));
+    return withTimeout(remainingMs, this.context.service.readBarrier(), () => etcdError('timed-out'));
   }
 
   /** Queries the leader over the native protocol. @throws ServiceError or EtcdError */
@@ -159,11 +168,11 @@ export class EtcdMember {
   async execute<Type extends CommandV2['type']>(
     command: CommandV2 & { readonly type: Type },
     call?: Call,
+    deadline: number = performance.now() + this.timeouts.requestMs,
   ): Promise<ResultV2 & { readonly type: Type }> {
     // The session retries a command until it executes. Do not submit one without a leader: it could execute long after
     // its client has given up.
-    if (this.status.leader === undefined)
-      await this.waitForLeader(call, performance.now() + this.timeouts.requestMs);
+    if (this.status.leader === undefined) await this.waitForLeader(call, deadline);
     const session = command.type === 'renew' ? this.#keepAliveSession : this.#session;
     try {
       const shouldSend = call && ((): boolean => call.isActive);
@@ -173,8 +182,9 @@ export class EtcdMember {
     } catch (error) {
       if (error instanceof ServiceError && error.code === 'not-executed') call?.checkActive();
       const canRetry = error instanceof ServiceError && error.executed === false && call?.hasEnded === false;
-      if (canRetry) return this.execute(command, call);
-      throw error;
+      if (!canRetry) throw error;
+      if (performance.now() + retryIntervalMs > deadline) throw etcdError('timed-out');
+      return this.execute(command, call, deadline);
     }
   }
 

@@ -97,7 +97,9 @@ async function checkReadiness({ status, readBarrier }: Service): Promise<string 
   return withTimeout(healthCheckMs, readBarrier(), () => timeoutReason).then(
     () => undefined,
     (error: unknown) =>
-      error === timeoutReason ? timeoutReason : 'a majority of the members is unreachable',
+      error === timeoutReason || (error instanceof RuntimeError && error.code === 'time-out')
+        ? timeoutReason
+        : 'a majority of the members is unreachable',
   );
 }
 

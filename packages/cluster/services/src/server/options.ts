@@ -21,7 +21,7 @@ export interface ReplicateOptions
   readonly program?: string;
   /**
    * The command timeout in milliseconds. When it expires, a command that was already sent fails with `outcome-unknown`
-   * (default 30000).
+   * (default 30000). It also limits how long a read, or a remote client's command, waits for this member to catch up.
    */
   readonly timeout?: number;
   /** The `HOST:PORT` of the HTTP server for health, readiness and metrics (default: none). */
