@@ -13,6 +13,7 @@ import {
 import { freeAddress, settled, temporaryDir } from '@synod/testing';
 import { expect, onTestFinished } from 'vitest';
 import { eventually } from './etcd/served-members.js';
+import { watchMembers } from './watched-members.js';
 
 export type Code = () => StateMachine<number, unknown, void>;
 
@@ -96,7 +97,18 @@ export async function deployedCluster(
       ...options,
     };
     const start = async (id: string): Promise<void> => {
-      const started = await replicate(code, { id, data: join(dir, id), http: http[id] ?? '', ...shared });
+      const started = await watcher.start(id, (note) =>
+        replicate(code, {
+          id,
+          data: join(dir, id),
+          http: http[id] ?? '',
+          ...shared,
+          log(line) {
+            note(line);
+            shared.log?.(line);
+          },
+        }),
+      );
       running.set(id, started);
       alive.add(started);
       const forget = () => alive.delete(started);
@@ -116,6 +128,7 @@ export async function deployedCluster(
     const removed = (error: unknown) => expect(error).toMatchObject({ code: 'removed' });
     await Promise.all(ids.map((id) => stopAtOnce(id).catch(removed)));
   });
+  const watcher = watchMembers();
   await deploy(initial);
   await settled([...alive]);
   await expectServing(initial().query());

@@ -8,6 +8,7 @@ import { freeAddress, temporaryDir } from '@synod/testing';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Code, deployedCluster, until } from './deployed-cluster.js';
 import { eventually } from './etcd/served-members.js';
+import { watchMembers } from './watched-members.js';
 
 /** A list of prices. Other commands only lengthen the log. */
 function prices(read: (stored: number[]) => number[], machineVersion = 1): Code {
@@ -65,15 +66,11 @@ async function filled(ids: string[], code = correct) {
 async function restored(code: Code, file: string) {
   const [id, data, address] = ['b1', temporaryDir(), await freeAddress()];
   const { isUnconfirmed } = await restoreBackup(code, file, { id, data, address });
-  const member = await replicate(code, {
-    id,
-    data,
-    members: { b1: address },
-    tick: 3,
-    check: false,
-    log() {},
-  });
-  onTestFinished(() => member.stop());
+  let stop = async (): Promise<void> => {};
+  onTestFinished(() => stop());
+  const options = { id, data, members: { b1: address }, tick: 3, check: false };
+  const member = await watchMembers().start(id, (log) => replicate(code, { ...options, log }));
+  stop = () => member.stop();
   const served = await eventually(() => member.read());
   expect(member.status().unconfirmed !== undefined).toBe(isUnconfirmed === true);
   return { served, isUnconfirmed };
