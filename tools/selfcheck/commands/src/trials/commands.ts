@@ -44,10 +44,13 @@ export const addDeployments: CommandDefinition = defineCommand(
   `
 Deploy releases of an application under load, with rollbacks, full stops and kills, then faulty releases, and check that no acknowledged command changes.
 --rounds <n>  number of rounds
+--full-stops  make every round a full stop with a new rule, every second one with a paused leader
 ${commonHelp}
 npm run selfcheck -- deployments --rounds 50`,
-  (_, flags: RoundFlags) =>
-    runFaultTest(flags, (common) => runDeploymentTest({ ...common, rounds: flags.rounds })),
+  (_, flags: RoundFlags & { readonly fullStops?: boolean }) =>
+    runFaultTest(flags, (common) =>
+      runDeploymentTest({ ...common, rounds: flags.rounds, onlyFullStops: flags.fullStops }),
+    ),
   roundsOption,
 );
 

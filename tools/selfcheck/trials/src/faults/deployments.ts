@@ -22,6 +22,14 @@ export interface DeploymentContext {
 /** @returns the release that all members run afterwards */
 type Deployment = (context: DeploymentContext, current: Release) => Promise<Release>;
 
+/** Longer than an election timeout, and shorter than a stop waits. */
+const pauseMs = 700;
+
+export const fullStops: Readonly<Record<string, Deployment>> = {
+  'full stop': (context, current) => fullStop(context, current, false),
+  'full stop with a paused leader': (context, current) => fullStop(context, current, true),
+};
+
 export const deployments: Readonly<Record<string, Deployment>> = {
   async 'new wording'(context, current) {
     const next = { ...current, wording: `${current.wording}!` };
@@ -46,15 +54,7 @@ export const deployments: Readonly<Record<string, Deployment>> = {
     await members.start(victim, next);
     return next;
   },
-  async 'full stop with a new rule'(context, current) {
-    const { members, ids, random } = context;
-    if (random() < 0.5) await Promise.all(ids.map((id) => members.end(id, 'SIGTERM')));
-    else for (const id of ids) await members.end(id, 'SIGTERM');
-    const next = { ...current, bonus: current.bonus + 1 };
-    for (const id of ids) await members.start(id, next);
-    await confirmAll(context);
-    return next;
-  },
+  'full stop with a new rule': (context, current) => fullStop(context, current, context.random() < 0.5),
   async 'full crash with a new rule'(context, current) {
     const { members, ids, verify } = context;
     // Each member needs commands and a report after its last snapshot, or there is nothing to contradict.
@@ -121,6 +121,35 @@ function unconfirmed(change: (current: Release) => Release): FaultyDeployment {
     if (ids.length > 1) await confirmAll(context);
     await restart(context, ids, current);
   };
+}
+
+/** Stops all members, together or in turn. A quorum then serves with a new rule before the last member starts. */
+async function fullStop(
+  context: DeploymentContext,
+  current: Release,
+  isLeaderPaused: boolean,
+): Promise<Release> {
+  const { members, ids, random, until } = context;
+  const [last = '', ...quorum] = ids;
+  let leader = '';
+  await until(last, 'knows no leader', (report) => (leader = report.leader ?? '') !== '');
+  const signalSoon = (id: string, signal: NodeJS.Signals): Promise<void> =>
+    delay(30 * random()).then(() => members.signal(id, signal));
+  const stop = (id: string): Promise<unknown> => signalSoon(id, 'SIGTERM').then(() => members.untilEnded(id));
+  const paused =
+    isLeaderPaused &&
+    signalSoon(leader, 'SIGSTOP')
+      .then(() => delay(pauseMs))
+      .then(() => members.signal(leader, 'SIGCONT'));
+  if (random() < 0.7) await Promise.all(ids.map(stop));
+  else for (const id of ids.toReversed()) await stop(id);
+  await paused;
+  const next = { ...current, bonus: current.bonus + 1 };
+  await Promise.all(quorum.map((id) => members.start(id, next)));
+  await confirmAll({ ...context, ids: quorum });
+  await members.start(last, next);
+  await confirmAll(context);
+  return next;
 }
 
 async function confirmAll({ members, ids, until }: DeploymentContext): Promise<void> {

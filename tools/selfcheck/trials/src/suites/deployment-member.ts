@@ -22,6 +22,7 @@ export interface DeploymentReport {
   readonly migrationFailure: string | undefined;
   readonly unconfirmed: string | undefined;
   readonly snapshot: number;
+  readonly leader: string | undefined;
 }
 
 // Ctrl-C in a terminal signals the whole process group. The parent decides when this process stops.
@@ -52,7 +53,7 @@ async function run({ id, members, data, release, mayDiffer }: DeploymentTask): P
     );
   const answer = async (): Promise<void> => {
     const journal = await member.read().catch(() => undefined);
-    const { machineVersion, migrationFailure, unconfirmed, snapshot } = member.status();
+    const { machineVersion, migrationFailure, unconfirmed, snapshot, leader } = member.status();
     console.log(
       JSON.stringify({
         journal,
@@ -60,6 +61,7 @@ async function run({ id, members, data, release, mayDiffer }: DeploymentTask): P
         migrationFailure,
         unconfirmed,
         snapshot,
+        leader,
       } satisfies DeploymentReport),
     );
   };

@@ -20,6 +20,7 @@ import {
   type DeploymentContext,
   deployments,
   faultyDeployments,
+  fullStops,
   nextVersion,
   restart,
 } from '../faults/deployments.js';
@@ -31,6 +32,9 @@ const firstRelease: Release = { machineVersion: 1, wording: 'declined', bonus: 0
 
 /** The number of further commands that must be acknowledged before each check. */
 const commandsPerCheck = 100;
+
+/** The journal grows with each round, and with it the time that a round takes. */
+const fullStopsPerCluster = 10;
 
 /** A faulty release reaches `count` members of a cluster. Short runs leave out the partial deployment, to save time. */
 const faultScopes = [
@@ -47,6 +51,7 @@ interface Run extends FaultTestOptions {
 interface ClusterSetup extends Pick<DeploymentTask, 'mayDiffer'> {
   readonly folder: string;
   readonly size: number;
+  readonly seed?: number;
 }
 
 interface Cluster extends DeploymentContext {
@@ -63,30 +68,42 @@ interface Members extends Processes<Release> {
 /**
  * Runs `selfcheck deployments`: each round deploys another release of an application under load. No acknowledged
  * command may change or be lost, and no member may report a divergence. Faulty releases follow, in clusters of their own.
+ * With `onlyFullStops`, each round is a full stop, and no faulty releases follow.
  */
 export async function runDeploymentTest(
-  options: FaultTestOptions & { readonly rounds: number },
+  options: FaultTestOptions & { readonly rounds: number; readonly onlyFullStops?: boolean | undefined },
 ): Promise<FaultTestResult> {
-  const { folder, rounds, seed, signal } = options;
+  const { folder, rounds, seed, signal, onlyFullStops = false } = options;
   ensureEmptyDirectory(folder);
   const findings = createFindings();
   const run: Run = { ...options, findings, acknowledged: 0 };
-  const kinds = Object.entries(deployments);
+  const kinds = Object.entries(onlyFullStops ? fullStops : deployments);
   let completed = 0;
-  await withCluster(run, { folder, size: 3, mayDiffer: false }, async (context) => {
+  const deployRounds = async (context: Cluster): Promise<void> => {
+    const end = onlyFullStops ? Math.min(rounds, completed + fullStopsPerCluster) : rounds;
     const { ids, random, verify, begin } = context;
-    for (let release = firstRelease; completed < rounds && !signal.aborted; completed += 1) {
+    for (let release = firstRelease; completed < end && !signal.aborted; completed += 1) {
       const [name, deploy] = kinds[completed % kinds.length] as (typeof kinds)[number];
       begin(`round ${completed + 1}`, name);
       const first = Math.floor(random() * ids.length);
       release = await deploy({ ...context, ids: [...ids.slice(first), ...ids.slice(0, first)] }, release);
       await verify(release);
     }
-  });
+  };
+  while (completed < rounds && !signal.aborted && findings.failures.length === 0) {
+    const setup = {
+      folder: join(folder, `from-round-${completed + 1}`),
+      size: 3,
+      mayDiffer: false,
+      seed: seed + completed,
+    };
+    await withCluster(run, setup, deployRounds);
+  }
   const isShort = rounds <= kinds.length;
   const scopes = faultScopes.filter(({ count, size }) => count === size || !isShort);
   // These clusters spend much of their time waiting for elections, so they run together.
-  if (completed === rounds) await Promise.all(scopes.map((scope) => deployFaults(run, scope, isShort)));
+  if (completed === rounds && !onlyFullStops)
+    await Promise.all(scopes.map((scope) => deployFaults(run, scope, isShort)));
   return formatReport({
     title: `${counted(completed, 'round')}, seed ${seed}`,
     lines: [
@@ -137,7 +154,8 @@ async function withCluster(
   setup: ClusterSetup,
   work: (cluster: Cluster) => Promise<void>,
 ): Promise<void> {
-  const { findings, seed, progress } = run;
+  const { findings, progress } = run;
+  const { seed = run.seed } = setup;
   const members = await createMembers(setup);
   const { ids } = members;
   let payments: Payments | undefined;
