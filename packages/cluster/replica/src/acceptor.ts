@@ -51,6 +51,8 @@ export function vote(core: Core, from: NodeId, message: LogMessage & { type: '2a
     send(core, from, { type: 'alive', bal, round: 0, executed: state.executed });
     return;
   }
+  // A stopping member still votes for the batches that a new leader has recovered, which may have been acknowledged.
+  if (state.drain !== undefined && slot > state.votedThrough && batch.bal === bal) return;
   if (state.votes.get(slot)?.bal !== bal) {
     // Votes stay in memory until their slots are executed, so their total size is limited. The next slot to execute
     // is exempt, to ensure progress.
@@ -63,6 +65,7 @@ export function vote(core: Core, from: NodeId, message: LogMessage & { type: '2a
     const params = { a: id, b: bal, s: slot, v: batchId(batch) };
     core.afterSync.push({ type: 'action', action: 'Phase2b', params });
   }
+  state.votedThrough = Math.max(state.votedThrough, slot);
   sendDurably(core, from, { type: '2b', bal, slot });
 }
 
@@ -74,7 +77,9 @@ export function handleHeartbeat(core: Core, from: NodeId, message: LogMessage & 
   advanceChosen(core, from, bal, chosen);
   // A heartbeat with round 0 only announces the commit index (`chosen`) and needs no response.
   if (round === 0) return;
-  send(core, from, { type: 'alive', bal, round, executed: core.state.executed });
+  const { executed, drain } = core.state;
+  send(core, from, { type: 'alive', bal, round, executed });
+  if (drain !== undefined && executed >= chosen) drain.reported = chosen;
 }
 
 /**

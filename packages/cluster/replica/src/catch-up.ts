@@ -10,6 +10,7 @@ import { type Core, send } from './state.js';
  */
 export function advanceChosen(core: Core, from: NodeId, bal: number, chosen: number): void {
   const { state } = core;
+  state.announced = Math.max(state.announced, chosen);
   for (let slot = state.executed + 1; slot <= chosen; slot += 1) {
     if (state.decided.has(slot)) continue;
     const vote = state.votes.get(slot);

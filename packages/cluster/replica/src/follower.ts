@@ -1,3 +1,4 @@
+import { announcedThrough } from './drain.js';
 import type { NodeId } from './message.js';
 import { lostResponseOutcome, respond, respondLocally } from './responses.js';
 import { type Core, type ReplicaState, type Request, send } from './state.js';
@@ -48,6 +49,7 @@ export function stepDown(core: Core): void {
   const { state, timing } = core;
   const { role } = state;
   if (role.type === 'follower') return;
+  state.announced = announcedThrough(core);
   state.role = { type: 'follower' };
   if (role.type !== 'leading') return;
   // There is no leader now, so grant pre-votes immediately.

@@ -6,6 +6,7 @@
 
 export { CodecError } from './codec/bytes.js';
 export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/codec.js';
+export type { DrainStatus } from './drain.js';
 export { type Batch, type LogMessage, noop, type Outcome, type Vote } from './message.js';
 export type { RecoveredState, ReplicaLimits, ReplicaOptions } from './options.js';
 export { openReplica, type Replica, type ReplicaStatus, requiresLogVoter } from './replica.js';

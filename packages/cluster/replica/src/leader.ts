@@ -77,6 +77,9 @@ export function becomeLeader(
     lastRequestIds: new Map(),
   };
   state.role = leader;
+  // No later slot was chosen in an earlier ballot. The previous leader now relies on this one to announce the others.
+  state.votedThrough = recoveredThrough;
+  state.announced = Math.min(state.announced, Math.max(state.executed - 1, 0));
   onLeaderKnown(core, { id, bal });
   for (let slot = state.executed + 1; slot <= recoveredThrough; slot += 1) {
     propose(core, leader, slot, highestVotes.get(slot)?.batch ?? noop);
@@ -113,7 +116,7 @@ function propose(core: Core, leader: LeaderState, slot: number, batch: Batch): v
 export function proposeQueued(core: Core): void {
   const { state, limits } = core;
   const { role } = state;
-  if (role.type !== 'leading') return;
+  if (role.type !== 'leading' || state.drain !== undefined) return;
   while (state.queue.length > 0 && role.inflight.size < limits.inFlight && !role.isStopProposed) {
     if (isThrottled(core) || (role.inflight.size > 0 && state.unexecutedBytes > maxUnexecutedBytes.leader))
       return;

@@ -1,4 +1,4 @@
-import { sendToFollowers } from './replication.js';
+import { quorumProgress, sendToFollowers } from './replication.js';
 import { respond, shiftWhile } from './responses.js';
 import type { Core, LeaderState, Request } from './state.js';
 import { phase2Targets } from './thrifty-quorum.js';
@@ -34,19 +34,7 @@ export function completeReads(core: Core, leader: LeaderState): void {
   if (state.role !== leader || leader.pendingReads.length === 0 || state.executed < leader.recoveredThrough)
     return;
   if (leader.isStopProposed) return;
-  const lastConfirmedRound = quorumConfirmedRound(core, leader);
+  const lastConfirmedRound = quorumProgress(core, leader, 'confirmedRound', leader.round);
   const confirmedReads = shiftWhile(leader.pendingReads, ({ round }) => round <= lastConfirmedRound);
   for (const { request } of confirmedReads) respond(core, request, { type: 'executed', index: state.index });
-}
-
-/** The latest heartbeat round that a quorum, including the leader, has acknowledged. */
-function quorumConfirmedRound({ id, quorums }: Core, { progress, round }: LeaderState): number {
-  const acknowledged = new Set([id]);
-  if (quorums.isQuorum(acknowledged)) return round;
-  const latestFirst = [...progress].toSorted(([, a], [, b]) => b.confirmedRound - a.confirmedRound);
-  for (const [member, { confirmedRound }] of latestFirst) {
-    acknowledged.add(member);
-    if (quorums.isQuorum(acknowledged)) return confirmedRound;
-  }
-  return 0;
 }

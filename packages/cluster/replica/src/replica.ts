@@ -1,6 +1,7 @@
 import { handleHeartbeat, promise, vote } from './acceptor.js';
 import { isDiskStalled, isThrottled, probeDisk } from './backpressure.js';
 import { handleChosen, handleFetch } from './catch-up.js';
+import { type DrainStatus, drainStatus, tickDrain } from './drain.js';
 import {
   campaignWithoutPreVote,
   handlePreVote,
@@ -24,7 +25,7 @@ import { checkpoint, recover } from './recovery.js';
 import { handleClientRequest, handleForwardedRequest, handleForwardedResponse } from './requests.js';
 import { expireRequests, flushResponses } from './responses.js';
 import { compact, installSnapshot } from './snapshots.js';
-import { type Core, createCore, type ReplicaState } from './state.js';
+import { type Core, createCore } from './state.js';
 import type { LogInput, LogRecord, LogStep } from './step.js';
 import { onSlowPeerTimer } from './thrifty-quorum.js';
 
@@ -60,6 +61,8 @@ export interface ReplicaStatus {
   readonly fetchingFrom: NodeId | undefined;
   /** The bytes not known to be durable, as of the last tick. If this keeps growing, the disk has stalled. */
   readonly unsyncedBytes: number;
+  /** Set after the input `drain`. */
+  readonly drain?: DrainStatus | undefined;
   /** On the leader, the latest heartbeat round. */
   readonly round?: number;
   /** On the leader, each follower's last executed slot and the ticks since the last contact (`silence`). */
@@ -96,13 +99,14 @@ export function openReplica(
     },
     checkpoint: () => checkpoint(core),
     get status() {
-      return statusOf(core.state);
+      return statusOf(core);
     },
   };
   return { replica, start };
 }
 
-function statusOf(state: ReplicaState): ReplicaStatus {
+function statusOf(core: Core): ReplicaStatus {
+  const { state } = core;
   const { role, leader, maxBal, executed, index, base, queue, fetching, writtenBytes, syncedBytes } = state;
   const isLeading = role.type === 'leading';
   return {
@@ -118,6 +122,7 @@ function statusOf(state: ReplicaState): ReplicaStatus {
     inFlight: isLeading ? role.inflight.size : 0,
     fetchingFrom: fetching?.from,
     unsyncedBytes: writtenBytes - syncedBytes,
+    drain: state.drain && drainStatus(core, state.drain),
     round: isLeading ? role.round : 0,
     members: isLeading
       ? Array.from(
@@ -162,6 +167,11 @@ function handleInput(core: Core, input: LogInput): void {
       return;
     case 'ineligible':
       return setIneligible(core, input.isOn);
+    case 'drain':
+      // These commands arrived before the stop.
+      proposeQueued(core);
+      core.state.drain ??= { reported: -1, silentTicks: 0, leadingTicks: 0 };
+      return;
     case 'hand-over':
       return transferLeadership(core, input.to);
     case 'lead':
@@ -178,11 +188,13 @@ function tick(core: Core, random: number): void {
   }
   if (state.role.type === 'leading') tickLeader(core, state.role);
   else tickElection(core, random);
+  tickDrain(core);
   probeDisk(core);
   expireRequests(core);
 }
 
 function handleMessage(core: Core, from: NodeId, message: LogMessage): void {
+  if (core.state.drain !== undefined && from !== core.id) core.state.drain.silentTicks = 0;
   // Dropping a message is always safe, and the sender retransmits it.
   if (message.type === '1a' && isDiskStalled(core)) return;
   if ((message.type === '2a' || message.type === 'chosen') && isThrottled(core)) return;

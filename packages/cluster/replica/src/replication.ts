@@ -1,5 +1,5 @@
 import { type Batch, bytesOf, type LogMessage, type NodeId } from './message.js';
-import { type Core, type Progress, send } from './state.js';
+import { type Core, type LeaderState, type Progress, send } from './state.js';
 
 /** A follower, with the leader's record of its progress. */
 export type Follower = readonly [id: NodeId, progress: Progress];
@@ -39,6 +39,22 @@ export function chosenBatchesFrom({ state, limits }: Core, from: number): readon
     bytes += bytesOf(batch);
   }
   return batches;
+}
+
+/** The highest heartbeat round or executed slot that a quorum has reached, including the leader at `own`. */
+export function quorumProgress(
+  { id, quorums }: Core,
+  { progress }: LeaderState,
+  field: 'confirmedRound' | 'executed',
+  own: number,
+): number {
+  const reached = new Set([id]);
+  if (quorums.isQuorum(reached)) return own;
+  for (const [member, follower] of [...progress].toSorted(([, a], [, b]) => b[field] - a[field])) {
+    reached.add(member);
+    if (quorums.isQuorum(reached)) return follower[field];
+  }
+  return 0;
 }
 
 const mebibyte = 1_048_576;

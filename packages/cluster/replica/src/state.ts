@@ -88,6 +88,15 @@ export interface LeaderState {
   readonly lastRequestIds: Map<NodeId, Map<number, number>>;
 }
 
+/** A graceful stop in progress. */
+export interface Drain {
+  /** The last commit index that this member has reached and confirmed to a leader since the stop began, or -1. */
+  reported: number;
+  /** The consecutive ticks without a leader or a message from a peer, and those as the leader. */
+  silentTicks: number;
+  leadingTicks: number;
+}
+
 export class ReplicaState {
   maxBal = -1;
   /** The ballot of the last promise, or -1 if the member has voted since. */
@@ -155,6 +164,11 @@ export class ReplicaState {
   throttledAt: number | undefined;
   /** The tick at which the host barred this member from leadership, or undefined if it may lead. */
   ineligibleSince: number | undefined;
+  /** The last slot for which another leader may count this member's vote. */
+  votedThrough = 0;
+  /** See `announcedThrough`, which adds the progress of this member's followers. */
+  announced = 0;
+  drain: Drain | undefined;
   /** Ticks since startup. */
   now = 0;
 }

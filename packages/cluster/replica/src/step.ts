@@ -34,6 +34,11 @@ export type LogInput =
   | { readonly type: 'ineligible'; readonly isOn: boolean }
   /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */
   | { readonly type: 'hand-over'; readonly to: NodeId }
+  /**
+   * Begins a graceful stop: this member proposes no new commands and votes for none, but helps to decide the earlier
+   * slots. `status.drain` shows when it may leave.
+   */
+  | { readonly type: 'drain' }
   /** Starts an election without a pre-vote, in a log that has never had a leader. */
   | { readonly type: 'lead' };
 

@@ -2,23 +2,21 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { timingOf } from '../timing.js';
 import { type Components, hasState } from './components.js';
 import type { MemberOptions } from './options.js';
-import type { PeerMessage } from './wire.js';
 
-/** How long a stopping member tries to catch up with a leader, unless its election timeout is longer. */
-const catchUpMs = 2000;
+/** How long a stopping member waits for its peers, unless its election timeout is longer. */
+const drainMs = 2000;
 
 const pollMs = 2;
 
 /**
- * Ends a graceful stop with a snapshot of everything that was executed. The member first stops voting, and learns the
- * outcome of its votes. After a stop of all members, a majority therefore has each acknowledged command in a snapshot,
- * and no quorum executes it again under other rules.
+ * Ends a graceful stop with a snapshot of everything that was executed. The member first drains its replica (see
+ * `DrainStatus`). After a stop of all members, a majority therefore has each acknowledged command in a snapshot, and no
+ * quorum executes it again under other rules.
  */
 export class FinalSnapshot {
   readonly #context: MemberOptions;
   readonly #components: Components;
-  #phase: 'voting' | 'learning' | 'detached' = 'voting';
-  #lastVotedSlot = 0;
+  #isDetached = false;
 
   constructor(context: MemberOptions, components: Components) {
     this.#context = context;
@@ -27,26 +25,17 @@ export class FinalSnapshot {
 
   /** Whether the replica must get no messages or ticks: from this snapshot on, until the next start has examined it. */
   get isDetached(): boolean {
-    return this.#phase === 'detached' || this.#context.options.recoveryPoint?.isPaused === true;
-  }
-
-  /** Call it for each message from a peer. @returns false if the message must be dropped */
-  admit(received: PeerMessage): boolean {
-    if (this.isDetached) return received.type === 'versions';
-    if (received.type !== 'log' || received.message.type !== '2a') return true;
-    if (this.#phase !== 'voting') return false;
-    this.#lastVotedSlot = Math.max(this.#lastVotedSlot, received.message.slot);
-    return true;
+    return this.#isDetached || this.#context.options.recoveryPoint?.isPaused === true;
   }
 
   async take(): Promise<void> {
     const { applyStream, log } = this.#context;
     const { replica, host, snapshots, requests } = this.#components;
     if (!this.#isWanted()) return;
-    this.#phase = 'learning';
-    await this.#catchUp();
-    this.#phase = 'detached';
+    await this.#drain();
+    this.#isDetached = true;
     await host.flush();
+    this.#logUndecided();
     // Their clients should turn to another member now, and not after the snapshot.
     requests.abandonAll();
     try {
@@ -69,25 +58,42 @@ export class FinalSnapshot {
     return isRunning && hasState({ replica }) && !diskSpace.isFull && options.snapshotOnStop?.() === true;
   }
 
-  async #catchUp(): Promise<void> {
-    const { options, cluster } = this.#context;
-    const { replica, filter, requests } = this.#components;
-    const { electionTimeoutMs, heartbeatIntervalMs, tickMs } = timingOf(options);
-    let readIndex: number | undefined;
+  async #drain(): Promise<void> {
+    const { replica, filter, requests, host } = this.#components;
+    const limitMs = Math.max(drainMs, timingOf(this.#context.options).electionTimeoutMs);
+    host.step({ type: 'drain' });
+    // A member that lags behind the others would have to install a snapshot, which ends its recovery point.
+    let readIndex = Infinity;
     const id = requests.add((outcome) => {
       readIndex = outcome.type === 'executed' ? outcome.index : 0;
     });
     filter.step({ type: 'barrier', id });
-    const startedAt = performance.now();
-    for (;;) {
-      const { index, slot, leader } = replica.status;
-      if (readIndex !== undefined && index >= readIndex && slot >= this.#lastVotedSlot) break;
-      const limitMs = Math.max(electionTimeoutMs, leader === undefined ? 0 : catchUpMs);
-      if (performance.now() - startedAt > limitMs) return;
+    for (let waitedMs = 0; waitedMs < limitMs && !host.isStopped;) {
+      const startedAt = performance.now();
       await sleep(pollMs);
+      await host.flush();
+      const { drain, index, role, leader } = replica.status;
+      const isFollowing = leader !== undefined && role !== 'leading';
+      if (drain?.isDone === true && (!isFollowing || index >= readIndex)) return;
+      // A slow write or a pause of this process must leave time to learn the outcome of a vote that it has delayed.
+      waitedMs += Math.min(performance.now() - startedAt, limitMs / 4);
     }
-    // The followers may be stopping too. The next heartbeat tells them the outcome of their votes.
-    if (replica.status.role === 'leading' && cluster.acceptors.length > 1)
-      await sleep(heartbeatIntervalMs + tickMs);
+  }
+
+  #logUndecided(): void {
+    const { settledThrough = 0, owedThrough = 0, lastSlot = 0 } = this.#components.replica.status.drain ?? {};
+    if (lastSlot <= settledThrough) return;
+    const from = settledThrough + 1;
+    const isOwed = owedThrough > settledThrough;
+    const consequence = isOwed
+      ? 'Their commands may have been acknowledged. Before you change the rules, let all members serve a read with this code'
+      : 'It has acknowledged none of their commands';
+    const message = `${this.#context.options.id} stops before a quorum is known to have the outcome of slots ${from} to ${lastSlot}. ${consequence}`;
+    this.#context.log({
+      level: isOwed ? 'warn' : 'info',
+      event: 'undecided-slots',
+      fields: { from, to: lastSlot },
+      message,
+    });
   }
 }

@@ -147,7 +147,7 @@ export function startMember(context: MemberOptions): Member {
     versions,
     receive(from, bytes) {
       const message = components.peers.read(from, bytes);
-      if (message !== undefined && finalSnapshot.admit(message))
+      if (message !== undefined && (!finalSnapshot.isDetached || message.type === 'versions'))
         handlePeerMessage(context, components, from, message);
     },
     get status() {

@@ -78,8 +78,9 @@ function createWarningLogger(): NodeLog {
 }
 
 /** The default logger of the replicated log and of `restoreBackup`. It warns only of the events that need an operator. */
-export const warnOperator: NodeLog = ({ event, message = event }) => {
-  if (['joining', 'trace-gap', 'digest-failed', 'chmod-failed'].includes(event))
+export const warnOperator: NodeLog = ({ level, event, message = event }) => {
+  const isUndecided = event === 'undecided-slots' && level === 'warn';
+  if (isUndecided || ['joining', 'trace-gap', 'digest-failed', 'chmod-failed'].includes(event))
     process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
 
