@@ -21,6 +21,7 @@ import { type ApplyLoop, type ApplyLoopOptions, startApplyLoop } from './server/
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
 import { ConsistencySchedule, type ConsistencyScheduleOptions } from './server/consistency-schedule.js';
 import { createMachine } from './server/create-machine.js';
+import { withDeadlines } from './server/deadlines.js';
 import { createEventReporter, type EventReporter, warnOperator } from './server/event-reporter.js';
 import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
@@ -261,7 +262,7 @@ function startService(
   const hasFixedWording = quotaPolicyOf(context.application) !== undefined;
   const consistency = new ConsistencySchedule({ ...context, hasFixedWording });
   const leaseRecorder = trace && createLeaseRecorder(state, trace);
-  const service = createService(state, log, {
+  const service = createService(state, withDeadlines(log, options.timeout), {
     ...options,
     quarantine,
     verifyState: () => consistency.verifyState(),

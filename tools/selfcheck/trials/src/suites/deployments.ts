@@ -78,9 +78,10 @@ export async function runDeploymentTest(
   const findings = createFindings();
   const run: Run = { ...options, findings, acknowledged: 0 };
   const kinds = Object.entries(onlyFullStops ? fullStops : deployments);
+  const roundsPerCluster = onlyFullStops ? fullStopsPerCluster : rounds;
   let completed = 0;
   const deployRounds = async (context: Cluster): Promise<void> => {
-    const end = onlyFullStops ? Math.min(rounds, completed + fullStopsPerCluster) : rounds;
+    const end = Math.min(rounds, completed + roundsPerCluster);
     const { ids, random, verify, begin } = context;
     for (let release = firstRelease; completed < end && !signal.aborted; completed += 1) {
       const [name, deploy] = kinds[completed % kinds.length] as (typeof kinds)[number];
@@ -90,14 +91,10 @@ export async function runDeploymentTest(
       await verify(release);
     }
   };
-  while (completed < rounds && !signal.aborted && findings.failures.length === 0) {
-    const setup = {
-      folder: join(folder, `from-round-${completed + 1}`),
-      size: 3,
-      mayDiffer: false,
-      seed: seed + completed,
-    };
-    await withCluster(run, setup, deployRounds);
+  for (let from = 0; from === completed && from < rounds; from += roundsPerCluster) {
+    if (signal.aborted || findings.failures.length > 0) break;
+    const setup = { folder: join(folder, `from-round-${from + 1}`), size: 3, mayDiffer: false };
+    await withCluster(run, { ...setup, seed: seed + from }, deployRounds);
   }
   const isShort = rounds <= kinds.length;
   const scopes = faultScopes.filter(({ count, size }) => count === size || !isShort);

@@ -118,7 +118,7 @@ log-leader/own-vote-before-disk (a log on three nodes): Counts its own vote befo
 
 log-read/not-confirmed (a log on three nodes that are cut off and crash): Serves a read without confirming that it is still the leader.
 @ read-index.js completeReads
-- quorumConfirmedRound(core, leader)
+- quorumProgress(core, leader, 'confirmedRound', leader.round)
 + Infinity
 
 log-read/not-caught-up (a log on three nodes): Serves a read before it has executed the slots that phase 1 reported.
