@@ -63,8 +63,9 @@ export interface LogOptions {
   /**
    * While it returns true, `stop` waits until the application has applied all entries, and takes a snapshot, so that a
    * restart replays nothing. Like every snapshot, it replaces the log, so it must be complete. It must return false if the loop over `entries` itself waits for `stop`.
+   * The last call gets an index that includes every command from before the start, or Infinity if none is known.
    */
-  readonly snapshotOnStop?: () => boolean;
+  readonly snapshotOnStop?: (readIndex?: number) => boolean;
   /**
    * Handles requests from the application's own clients, which share the member's port. These requests, and their
    * responses, start with the byte `applicationRequestTag`.

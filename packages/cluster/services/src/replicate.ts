@@ -144,7 +144,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const { state, application, snapshot, onRestored, startup, point, versions, format } = machine;
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
-  let wantsFinalSnapshot: (() => boolean) | undefined;
+  let loop: ApplyLoop | undefined;
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
@@ -159,8 +159,12 @@ export async function openMember<Command, Result, Query, Reply>(
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
     snapshotAside: true,
-    snapshotOnStop: () => wantsFinalSnapshot?.() === true,
-    onLeader: createLeaderListener([monitor, reporter, metrics], clients),
+    snapshotOnStop: (readIndex) =>
+      loop?.wantsFinalSnapshot(readIndex) === true && !reporter.hasLossySnapshots,
+    onLeader: createLeaderListener(
+      [monitor, reporter, metrics, { onLeaderChange: () => loop?.onLeaderChange() }],
+      clients,
+    ),
     onRequest: (request, respond, disconnected, flow) => {
       clients.register(respond, disconnected);
       if (service !== undefined) handleRequest(service, request, respond, disconnected, flow);
@@ -183,7 +187,7 @@ export async function openMember<Command, Result, Query, Reply>(
     onStateDigest: tracing.onStateDigest,
     onRestored: () => onRestored().then(started.resolve),
   });
-  wantsFinalSnapshot = () => applyLoop.wantsFinalSnapshot() && !reporter.hasLossySnapshots;
+  loop = applyLoop;
   const admitting = withAdmission(withInitialSwitch(baseService), quotaPolicyOf(application), options);
   const guarded = withFailStop(machine.confirmation?.wrap(admitting) ?? admitting);
   const extended = extend?.(guarded, stoppedOrFailed(applyLoop.stopped, state.failed)) ?? guarded;

@@ -4,7 +4,9 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LogLine } from '@synod/runtime';
+import type { ByteChannel, LogLine } from '@synod/runtime';
+import { replicate } from '@synod/services';
+import { temporaryDir } from '@synod/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Code, deployedCluster } from './deployed-cluster.js';
 import { eventually } from './etcd/served-members.js';
@@ -100,4 +102,43 @@ test('a member whose peers are gone stops, logs its undecided slots, and restart
   expect(undecided).toMatchObject([{ level: 'warn', fields: { from } }]);
   await deploy(till(1), [first, slow]);
   await expectServing(2, [first, slow]);
+});
+
+test('a full stop keeps a result for which a member has voted right after its start', async () => {
+  const dir = temporaryDir();
+  const ids = ['a1', 'a2', 'a3'];
+  const channels = new Map<string, ByteChannel>();
+  let cutOff = '';
+  const start = async (id: string, price: number) => {
+    const channel: ByteChannel = {
+      send(to, bytes) {
+        const copy = Uint8Array.from(bytes);
+        if (id !== cutOff && to !== cutOff) setImmediate(() => channels.get(to)?.onReceive(id, copy));
+      },
+      onReceive() {},
+    };
+    const transport = {
+      channel,
+      start: async () => void channels.set(id, channel),
+      stop: async () => void channels.delete(id),
+    };
+    const options = { id, members: ids, data: join(dir, id), transport, check: false, log() {} };
+    const member = await replicate(till(price), options);
+    onTestFinished(() => member.stop());
+    return member;
+  };
+  const members = await Promise.all(ids.map((id) => start(id, 1)));
+  for (const member of members) await eventually(() => member.execute(0));
+  const leader = members.find((member) => member.status().role === 'leading');
+  const [voter = '', other = ''] = ids.filter((_, index) => members[index] !== leader);
+  await members[ids.indexOf(voter)]?.stop();
+  members[ids.indexOf(voter)] = await start(voter, 1);
+  cutOff = other;
+  const acknowledged = await eventually(async () => leader?.execute(0));
+  await Promise.all(members.map((member) => member.stop()));
+  cutOff = '';
+  const [restarted] = await Promise.all([start(voter, 1000), start(other, 1000)]);
+  expect(Number(await eventually(() => restarted.read())) % 1000).toBeGreaterThanOrEqual(
+    Number(acknowledged),
+  );
 });

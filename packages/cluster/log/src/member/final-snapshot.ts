@@ -32,56 +32,72 @@ export class FinalSnapshot {
     const { applyStream, log } = this.#context;
     const { replica, host, snapshots, requests } = this.#components;
     if (!this.#isWanted()) return;
-    await this.#drain();
+    const readIndex = await this.#drain();
     this.#isDetached = true;
     await host.flush();
-    this.#logUndecided();
     // Their clients should turn to another member now, and not after the snapshot.
     requests.abandonAll();
+    let lastKeptSlot = replica.status.base;
     try {
-      while (this.#isWanted() && applyStream.index < replica.status.index) await sleep(pollMs);
-      if (!this.#isWanted()) return;
+      // A long replay does not hold up the stop.
+      const deadline = performance.now() + drainMs;
+      const mayWait = (): boolean => this.#isWanted(performance.now() < deadline ? undefined : readIndex);
+      while (mayWait() && applyStream.index < replica.status.index) await sleep(pollMs);
+      if (!this.#isWanted(readIndex)) return;
       const { slot, index } = replica.status;
       await snapshots.takeLast({ slot, index });
       await host.flush();
+      lastKeptSlot = slot;
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       const detail = `stopping without a snapshot, so the next start replays the log: ${reason}`;
       log({ level: 'error', event: 'no-snapshot', fields: { detail }, message: detail });
+    } finally {
+      this.#logUndecided(lastKeptSlot);
     }
   }
 
-  #isWanted(): boolean {
+  #isWanted(readIndex?: number): boolean {
     const { replica, diskSpace, host } = this.#components;
     const { options, applyStream } = this.#context;
     const isRunning = !host.isStopped && applyStream.hasReader && !replica.status.hasEnded;
-    return isRunning && hasState({ replica }) && !diskSpace.isFull && options.snapshotOnStop?.() === true;
+    return (
+      isRunning && hasState({ replica }) && !diskSpace.isFull && options.snapshotOnStop?.(readIndex) === true
+    );
   }
 
-  async #drain(): Promise<void> {
+  /** @returns an index that includes every command from before this member's start, or Infinity if none is known */
+  async #drain(): Promise<number> {
     const { replica, filter, requests, host } = this.#components;
     const limitMs = Math.max(drainMs, timingOf(this.#context.options).electionTimeoutMs);
     host.step({ type: 'drain' });
     // A member that lags behind the others would have to install a snapshot, which ends its recovery point.
     let readIndex = Infinity;
+    let awaitedIndex = Infinity;
     const id = requests.add((outcome) => {
-      readIndex = outcome.type === 'executed' ? outcome.index : 0;
+      awaitedIndex = outcome.type === 'executed' ? (readIndex = outcome.index) : 0;
     });
     filter.step({ type: 'barrier', id });
     for (let waitedMs = 0; waitedMs < limitMs && !host.isStopped;) {
       const startedAt = performance.now();
       await sleep(pollMs);
       await host.flush();
-      const { drain, index, role, leader } = replica.status;
+      const { drain, index, role, leader, isCurrent } = replica.status;
+      // A leader has executed all that was chosen before its election, even if no follower is left to confirm a read.
+      if (isCurrent) readIndex = Math.min(readIndex, index);
       const isFollowing = leader !== undefined && role !== 'leading';
-      if (drain?.isDone === true && (!isFollowing || index >= readIndex)) return;
+      if (drain?.isDone === true && (!isFollowing || index >= awaitedIndex)) break;
       // A slow write or a pause of this process must leave time to learn the outcome of a vote that it has delayed.
       waitedMs += Math.min(performance.now() - startedAt, limitMs / 4);
     }
+    return readIndex;
   }
 
-  #logUndecided(): void {
-    const { settledThrough = 0, owedThrough = 0, lastSlot = 0 } = this.#components.replica.status.drain ?? {};
+  /** @param lastKeptSlot the slot of the last snapshot. The next start executes the later ones again */
+  #logUndecided(lastKeptSlot: number): void {
+    const { drain } = this.#components.replica.status;
+    const { owedThrough = 0, lastSlot = 0 } = drain ?? {};
+    const settledThrough = Math.min(drain?.settledThrough ?? 0, lastKeptSlot);
     if (lastSlot <= settledThrough) return;
     const from = settledThrough + 1;
     const isOwed = owedThrough > settledThrough;

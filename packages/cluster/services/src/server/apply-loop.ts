@@ -38,7 +38,8 @@ export interface ApplyLoopOptions {
 /** The loop that applies the log to the state machine. */
 export interface ApplyLoop {
   /** Whether a stop should take a snapshot. A state in doubt gets none, so that a replay with the previous code can repair it. */
-  wantsFinalSnapshot(): boolean;
+  wantsFinalSnapshot(readIndex?: number): boolean;
+  readonly onLeaderChange: () => void;
   stop(): Promise<void>;
   /** Rejects if the log fails or an entry cannot be applied. */
   readonly stopped: Promise<void>;
@@ -108,7 +109,8 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   const stopped = end();
   stopped.catch(() => {});
   return {
-    wantsFinalSnapshot: () => wantsFinalSnapshot(context),
+    wantsFinalSnapshot: (readIndex) => wantsFinalSnapshot(context, readIndex),
+    onLeaderChange: () => queueMicrotask(() => void consistency.findEndOfReplay()),
     async stop() {
       await log.stop();
       await applying;
@@ -117,9 +119,17 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   };
 }
 
-function wantsFinalSnapshot({ options, consistency, quarantine }: ApplyLoopOptions): boolean {
-  if (options.snapshotOnStop === false || options.data === undefined) return false;
-  return consistency.hasReplayed && !quarantine.isActive && !quarantine.isDisputed;
+function wantsFinalSnapshot(
+  { options, state, consistency, quarantine }: ApplyLoopOptions,
+  readIndex?: number,
+): boolean {
+  if (options.snapshotOnStop === false || options.data === undefined || state.index === undefined)
+    return false;
+  if (readIndex !== undefined) consistency.onReadIndex(readIndex);
+  // A member votes before it knows that it has caught up, so it must find that out while it stops.
+  return (
+    (readIndex === undefined || consistency.hasReplayed) && !quarantine.isActive && !quarantine.isDisputed
+  );
 }
 
 async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise<void> {

@@ -74,7 +74,7 @@ export class ConsistencySchedule {
       onKeyOrder: (index) => context.reporter.onKeyOrder('warn', `the members' states at index ${index}`),
     });
     this.#versions = new VersionSwitch(state, log, this.check, versions);
-    void this.#findEndOfReplay();
+    void this.findEndOfReplay();
   }
 
   /** Whether this member has applied every entry that was chosen before it started. */
@@ -90,7 +90,7 @@ export class ConsistencySchedule {
     const elapsedMs = this.#elapsedMs;
     elapsedMs.results += tickMs;
     elapsedMs.state += tickMs;
-    void this.#findEndOfReplay();
+    void this.findEndOfReplay();
     if (leader === undefined || !this.hasReplayed) return;
     this.#versions.tick(status);
     const isStarting = this.#isStarting;
@@ -138,7 +138,8 @@ export class ConsistencySchedule {
     return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, pollMs);
   }
 
-  async #findEndOfReplay(): Promise<void> {
+  /** Call it as soon as there is a leader, which may leave right after this member's first vote. */
+  async findEndOfReplay(): Promise<void> {
     if (this.#isAwaitingBarrier || this.check.freshAfter < Infinity) return;
     this.#isAwaitingBarrier = true;
     this.onReadIndex(await this.#context.log.barrier().catch(() => Infinity));
