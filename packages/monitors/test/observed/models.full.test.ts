@@ -91,7 +91,9 @@ async function explore([model, overrides]: Variant, property?: string) {
     invariants: base.invariants.filter(isChecked),
     properties: base.properties.filter(isChecked),
   };
-  return exploreEngine(compileModel({ modules, root: model, config }).engine);
+  const { engine } = compileModel({ modules, root: model, config });
+  // A mutant waives a rule that the proof assumes.
+  return exploreEngine(property === undefined ? engine : { ...engine, assumptions: [] });
 }
 
 describe('the models of the observed specifications', { timeout: 1_800_000 }, () => {

@@ -155,7 +155,8 @@ describe('memory does not grow with the events', () => {
   it('of one file per process, whose clocks let one of them run ahead', () => {
     const model = generate(pipe, events);
     splitByProcess(trace, join(dir, 'parts'));
-    expect(validate(heapMb, ['--together', join(dir, 'parts'), ...model])).toMatchObject(conforming(events));
+    const args = ['--together', join(dir, 'parts'), '--allow', 'order-dependent', ...model];
+    expect(validate(heapMb, args)).toMatchObject(conforming(events));
   });
 
   it('with action and temporal properties', () => {

@@ -17,7 +17,8 @@ interface Variant {
 export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext): readonly Benchmark[] {
   const correct = join(scratch, 'correct.ndjson');
   const row = (id: string, workload: Workload, events: number, variant?: Variant): Benchmark => {
-    const options = writeModel(join(scratch, `${id}.cfg`), workload, events);
+    const allowance = workload === pipe ? ['--allow', 'order-dependent'] : [];
+    const options = [...writeModel(join(scratch, `${id}.cfg`), workload, events), ...allowance];
     const input = join(scratch, variant ? 'variant.ndjson' : 'parts');
     const args = ['validate', ...(variant ? [] : ['--together']), input, ...options];
     const command = {
