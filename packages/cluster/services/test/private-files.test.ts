@@ -1,8 +1,8 @@
 // @module-tag linux
-import { chmodSync, chownSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LogOptions, memoryNetwork } from '@synod/log';
-import { forceNewCluster } from '@synod/log/internal';
+import { createBackup, forceNewCluster } from '@synod/log/internal';
 import { clusterOf } from '@synod/roles';
 import { fileTraces, openLedger } from '@synod/runtime';
 import { replicate, store } from '@synod/services';
@@ -86,5 +86,26 @@ test.runIf(process.geteuid?.() === 0)(
     await run(data);
     await force(data);
     expect(new Set(statsIn(data).map(({ uid, gid }) => `${uid}:${gid}`))).toEqual(new Set(['1234:4321']));
+  },
+);
+
+test.runIf(process.geteuid?.() === 0)(
+  'root leaves a backup and a new data directory to the user who needs them',
+  { tags: 'optional' },
+  async () => {
+    const dir = existingDirectory(0o750);
+    const file = join(dir, 'backup');
+    const backUp = async (): Promise<Partial<Stats>> => {
+      await (await createBackup(file, { cluster: 'log', node: 'a1', configuration: 1, index: 1 })).commit();
+      return statSync(file);
+    };
+    chownSync(dir, 1234, 4321);
+    await run(join(dir, 'new/a1'));
+    expect(new Set(statsIn(dir).map(({ uid }) => uid))).toEqual(new Set([1234]));
+    expect(await backUp()).toMatchObject({ uid: 1234, mode: 0o100600 });
+    chownSync(dir, 0, 0);
+    expect(await backUp()).toMatchObject({ uid: 1234 });
+    chmodSync(dir, 0o1777);
+    expect(await backUp()).toMatchObject({ uid: 0 });
   },
 );

@@ -35,7 +35,7 @@ export interface Backup extends BackupHeader, Pick<StoredSnapshot, 'size' | 'rea
 export async function createBackup(
   file: string,
   metadata: BackupHeader,
-  disk: LogDisk = { ...nodeDisk, create: createOwnerOnlyFile },
+  disk: LogDisk = { ...nodeDisk, create: (path) => createOwnerOnlyFile(path, file) },
 ): Promise<SnapshotWriter> {
   // A unique name, because another process may be writing a backup to the same file.
   const tempFile = `${file}.${randomBytes(4).toString('hex')}.new`;

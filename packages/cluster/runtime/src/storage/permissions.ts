@@ -1,5 +1,5 @@
 import { chmodSync, lchownSync, mkdirSync, openSync, type Stats, statSync } from 'node:fs';
-import { chmod, stat } from 'node:fs/promises';
+import { chmod, lstat, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { NodeLog } from '../node/logger.js';
 
@@ -16,7 +16,8 @@ export interface Access {
   readonly gid: number;
 }
 
-export const ownerOnly: Access = { mode: 0o700, uid: -1, gid: -1 };
+/** Overrides what an entry takes from its directory, except for the owner. */
+export const ownerOnly: Omit<Access, 'uid'> = { mode: 0o700, gid: -1 };
 
 /**
  * A new entry is private, unless its directory is set up for a group: the group can read it, and it is closed to others
@@ -28,6 +29,16 @@ export function accessIn({ mode, uid, gid }: Stats): Access {
   return isForGroup ? { mode: 0o750, uid: owner, gid } : { ...ownerOnly, uid: owner };
 }
 
+/**
+ * Root leaves a file that it replaces to its owner. In a directory with the sticky bit, any user may have planted the
+ * old file to obtain the new one.
+ */
+export async function ownerOnlyAccessFor(file: string): Promise<Access> {
+  const dir = await stat(dirname(file));
+  const old = (dir.mode & stickyBit) === 0 ? await lstat(file).catch(() => undefined) : undefined;
+  return { ...accessIn(old === undefined || old.uid === 0 ? dir : old), ...ownerOnly };
+}
+
 function setOwner(path: string, { uid, gid }: Access): void {
   try {
     lchownSync(path, uid, gid);
@@ -36,7 +47,8 @@ function setOwner(path: string, { uid, gid }: Access): void {
   }
 }
 
-export function makePrivateDirectory(path: string, access: Access = accessIn(statSync(dirname(path)))): void {
+export function makePrivateDirectory(path: string, overrides?: Partial<Access>): void {
+  const access = { ...accessIn(statSync(dirname(path))), ...overrides };
   mkdirSync(path, access.mode);
   setOwner(path, access);
 }

@@ -1,10 +1,10 @@
-import { mkdir, rmdir, stat } from 'node:fs/promises';
+import { rmdir, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Backup } from '@synod/log';
 import { openBackup, retainFile } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
-import { nodeDisk, withDiskErrors } from '@synod/runtime/internal';
+import { makeFolder, nodeDisk, withDiskErrors } from '@synod/runtime/internal';
 import type { BackupInfo } from '../protocol/backup.js';
 import { ServiceError } from '../protocol/errors.js';
 
@@ -88,7 +88,7 @@ function lockBackup(file: string): Promise<() => Promise<void>> {
   return withDiskErrors(dir, 'locked', async () => {
     for (let attempt = 1; ; attempt += 1) {
       try {
-        await mkdir(dir, { mode: 0o700, recursive: true });
+        makeFolder(dir);
         const release = await nodeDisk.lock(dir);
         return () => release().then(() => rmdir(dir).catch(() => {}));
       } catch (error) {
