@@ -92,7 +92,10 @@ test('members that have voted without a handshake, as in 1.6.0, need only a quor
   }
   const [a1] = await Promise.all([open('a1'), open('a2')]);
   await write(a1);
-  await expect((await open('a3')).stopped).rejects.toMatchObject({ code: 'lost-ledger' });
+  await expect((await open('a3')).stopped).rejects.toMatchObject({
+    code: 'lost-ledger',
+    message: expect.stringMatching(/cannot rejoin over a custom transport.*remove it/),
+  });
 });
 
 test('the decoder of other messages, which is all that 1.6.0 has, ignores a greeting', () => {

@@ -40,6 +40,10 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
     sendGreeting: (to, frame) => channel.send(to, Buffer.concat([greetingHeader, frame])),
     hasPromised: store.recovered.records.some(({ type }) => type !== 'learned'),
     messagesCarryPosition: true,
+    remedy:
+      options.transport === undefined
+        ? `start it with an empty data directory and run "synod member replace ${id}"`
+        : 'it cannot rejoin over a custom transport. The others continue without it, and can remove it with changeMembers if the transport has "next"',
     isNew,
     timers: systemTimers,
     log,

@@ -64,6 +64,8 @@ export interface HandshakeOptions {
    * precedes nearly every message.
    */
   readonly messagesCarryPosition?: boolean;
+  /** What to do if this node's data directory is lost. The default is for single-decree nodes. */
+  readonly remedy?: string;
   /** Whether the WAL was just created. It then cannot be a stale copy, so the node need not wait for its peers. */
   readonly isNew?: boolean;
   readonly log: NodeLog;
@@ -261,13 +263,13 @@ function createPendingProposals(step: HandshakeOptions['step']): {
 }
 
 function runEffect(
-  { id, log, fail, messagesCarryPosition = false }: HandshakeOptions,
+  { id, log, fail, remedy = singleDecreeRemedy }: HandshakeOptions,
   carrier: GreetingCarrier,
   effect: HandshakeEffect,
 ): void {
   if (effect.type === 'greet') carrier.greet(effect.to);
   // `outcast` means that this node's WAL is lost or stale, and `met` that the handshake is complete.
-  if (effect.type === 'outcast') fail(stateLossError(id, effect.why, messagesCarryPosition));
+  if (effect.type === 'outcast') fail(stateLossError(id, effect.why, remedy));
   if (effect.type !== 'met') return;
   log({
     level: 'info',
@@ -277,16 +279,12 @@ function runEffect(
   });
 }
 
-/**
- * The error for a node whose WAL is lost or stale, with advice on how to recover.
- *
- * @param isReplicatedLog whether the node runs a replicated log, whose membership can change
- */
-function stateLossError(id: NodeId, loss: StateLoss, isReplicatedLog: boolean): RuntimeError {
-  const remedy = isReplicatedLog
-    ? `start it with an empty data directory and run "synod member replace ${id}"`
-    : 'the other nodes continue without it. Before another node fails, copy the values to a new cluster: ' +
-      'run "synod query" on this cluster and "synod propose" on the new one';
+const singleDecreeRemedy: string =
+  'the other nodes continue without it. Before another node fails, copy the values to a new cluster: ' +
+  'run "synod query" on this cluster and "synod propose" on the new one';
+
+/** The error for a node whose WAL is lost or stale, with advice on how to recover. */
+function stateLossError(id: NodeId, loss: StateLoss, remedy: string): RuntimeError {
   const advice = `Restore ${id}'s original data directory (is its disk mounted?). If the directory is lost, ${remedy}.`;
   if (loss.type === 'old-ledger') {
     return new RuntimeError(
