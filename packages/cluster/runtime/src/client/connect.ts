@@ -143,7 +143,7 @@ function dialNode<T>(
   signal: AbortSignal | undefined,
 ): Promise<T> {
   const limits = { ...defaultLimits, ...options.limits, patience: options.connectTimeout ?? 5000 };
-  const tls = options.tls && tlsConnectOptions(clientCredentials(options.tls), address);
+  const tls = options.tls ? tlsConnectOptions(clientCredentials(options.tls), address) : undefined;
   const abortedError = (): RuntimeError =>
     new RuntimeError('cannot-connect', `The connection attempt to ${formatAddress(address)} was aborted.`);
   if (signal?.aborted === true) throw abortedError();

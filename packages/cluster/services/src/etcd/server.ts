@@ -62,7 +62,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   const port = await openPort({
     id,
     address,
-    tls,
+    tls: tls ?? undefined,
     insecure,
     log,
     limits: portLimits(
@@ -78,7 +78,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   });
   const isWildcard = address.host === '0.0.0.0' || address.host === '::';
   const host = (isWildcard ? parseAddress(members[id] ?? '')?.host : undefined) ?? address.host;
-  const url = `${tls === undefined ? 'http' : 'https'}://${formatAddress({ host, port: port.port })}`;
+  const url = `${tls ? 'https' : 'http'}://${formatAddress({ host, port: port.port })}`;
   const peerOptions = { cluster, ...(tls && { tls }) };
   let timer: NodeJS.Timeout | undefined;
   let closing: Promise<void> | undefined;

@@ -177,7 +177,7 @@ function registerGauges(registry: Registry, { tls, gauges, log }: MetricsOptions
     snapshot: (bytes) => snapshot.set(bytes),
     refresh() {
       for (const [reason, count] of Object.entries(statistics?.refused ?? {})) refused.set({ reason }, count);
-      if (tls !== undefined) certificateExpiry?.set(readCertificateExpiry(tls));
+      if (tls) certificateExpiry?.set(readCertificateExpiry(tls));
       if (service === undefined) return;
       const { machine } = service;
       const status = service.status();

@@ -132,7 +132,7 @@ export function createContext(
       node: id,
     },
     limits: { ...defaultLimits, ...options.limits },
-    credentials: options.tls && credentials(options.tls, { member: id, log }),
+    credentials: options.tls ? credentials(options.tls, { member: id, log }) : undefined,
     counters,
     random,
     log,
