@@ -27,6 +27,6 @@ export {
 export { inspectLogs, type StoredLog } from './storage/inspect.js';
 export { logDirectoryOf, restoringDirectoryName } from './storage/member-disk.js';
 export { type LogStorage, openLogStorage } from './storage/open.js';
-export { fixedRecoveryGap, recoveryGap } from './storage/recovery-gap.js';
+export { recoveryGap } from './storage/recovery-gap.js';
 export type { SnapshotWriter } from './store.js';
 export { ApplicationRecords } from './trace/application-records.js';

@@ -13,5 +13,6 @@ export {
   readServerConfiguration,
 } from './configuration.js';
 export { unavailableReason } from './protocol/status.js';
+export { revisionLead } from './revision-lead.js';
 export type { StoreMember } from './serve-store.js';
 export type { ElectionSettings } from './server/election-timing.js';

@@ -136,7 +136,9 @@ async function loadBackup(
   };
 }
 
-async function* readChunks(backup: Backup): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* readChunks(
+  backup: Pick<Backup, 'size' | 'read'>,
+): AsyncGenerator<Uint8Array, void, undefined> {
   for (let offset = 0; offset < backup.size; offset += chunkBytes)
     yield await backup.read(offset, chunkBytes);
 }

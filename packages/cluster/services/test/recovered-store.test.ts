@@ -1,10 +1,14 @@
 import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { createBackup, forceNewCluster, openBackup } from '@synod/log/internal';
+import { bootstrapLog, createBackup, forceNewCluster, openBackup } from '@synod/log/internal';
 import { backUp, importEtcd, restoreBackup, store } from '@synod/services';
 import { temporaryDir } from '@synod/testing';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { replaceBackup } from '../src/client/replace-backup.js';
+import { revisionLead } from '../src/revision-lead.js';
+import { createStateMachine } from '../src/state/machine.js';
+import { storeV2 } from '../src/store/state-machine.js';
 import { servedMembers } from './etcd/served-members.js';
 
 /** A store of one member, and what an operator can do to it. */
@@ -23,7 +27,8 @@ async function operatedStore() {
       rmSync(data, { recursive: true });
       return fill();
     });
-  const forceNow = () => forceNewCluster({ folder: data, node: 'a1', cluster: 'test', address });
+  const survivor = { folder: data, node: 'a1', cluster: 'test', address };
+  const forceNow = () => forceNewCluster({ ...survivor, leadOf: revisionLead });
   return {
     dir,
     data,
@@ -31,6 +36,15 @@ async function operatedStore() {
     lose: () => rebuild(() => {}),
     restore: (name: string) => rebuild(() => restoreBackup(store, join(dir, name), target)),
     importFrom: (url: string) => rebuild(() => importEtcd(url, target)),
+    url: () => member.etcd ?? '',
+    /** Starts over with a revision that is far from the index, as after an import by 1.6.0. */
+    startAt: (revision: number, index: number) =>
+      rebuild(() => {
+        const machine = createStateMachine(storeV2());
+        machine.skip(revision, 'force');
+        machine.index = index;
+        return bootstrapLog(survivor, { index, state: machine.snapshot() });
+      }),
     force: () => restart(forceNow),
     forceCopy: (name: string) =>
       rebuild(() => {
@@ -154,3 +168,40 @@ test('revisions rise across any sequence of restores, forced recoveries and impo
     expect(gap).toBeLessThan(2e9 + 1);
   }
 });
+
+test.each([
+  ['ahead of', 1e9, 1],
+  ['behind', 1, 1e9],
+])(
+  'revisions rise across random recoveries of a store whose revision is %s its index',
+  async (_, revision, index) => {
+    const [shop, source] = [await operatedStore(), await operatedStore()];
+    const clock = vi.spyOn(Date, 'now');
+    onTestFinished(() => clock.mockRestore());
+    let now = Date.UTC(2060, 0);
+    clock.mockImplementation(() => now);
+    await source.backUp('empty');
+    await source.restore('empty');
+    await shop.startAt(revision, index);
+    let last = await shop.put();
+    const kinds = fc.constantFrom('restore', 'force', 'forceCopy', 'import');
+    const random = fc.tuple(kinds, fc.nat(), fc.constantFrom(1000, 60_000, 3_600_000, 10_800_000));
+    const steps = [
+      ['force', 0, 1000],
+      ['restore', 0, 1000],
+      ['import', 0, 1000],
+      ...(await fc.sample(random, { seed: revision, numRuns: 12 })),
+    ] as const;
+    for (const [i, [kind, pick, pause]] of steps.entries()) {
+      await shop.backUp(`backup${i}`);
+      await shop.restart(() => cpSync(shop.data, join(shop.dir, `copy${i}`), { recursive: true }));
+      now += pause;
+      if (kind === 'restore') await shop.restore(`backup${pick % (i + 1)}`);
+      else if (kind === 'forceCopy') await shop.forceCopy(`copy${pick % (i + 1)}`);
+      else await (kind === 'force' ? shop.force() : shop.importFrom(source.url()));
+      const next = await shop.put();
+      expect(next, `step ${i}: ${kind}`).toBeGreaterThan(last);
+      last = next;
+    }
+  },
+);

@@ -5,7 +5,8 @@ import { RuntimeError } from '@synod/runtime';
 import { closeToOthers, type LogDisk } from '@synod/runtime/internal';
 import { type Configuration, encodeConfiguration, toCluster } from '../configuration/configuration.js';
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';
-import { logDirectoryOf, openMemberDisk } from './member-disk.js';
+import type { LogStore, StoredSnapshot } from '../store.js';
+import { logDirectoryOf, type MemberDisk, openMemberDisk } from './member-disk.js';
 import { openLogStorage } from './open.js';
 import { recoveryGap } from './recovery-gap.js';
 
@@ -56,6 +57,11 @@ export async function bootstrapLog(
   return configuration;
 }
 
+interface ForceOptions extends BootstrapOptions {
+  /** How far the application's counter is ahead of a snapshot's index. Both jump alike, and the counter must meet the clock. */
+  readonly leadOf?: (snapshot: StoredSnapshot) => Promise<number>;
+}
+
 /** The result of a forced recovery: the new configuration, and the commands that it keeps. */
 export interface ForcedRecovery {
   readonly configuration: Configuration;
@@ -74,9 +80,10 @@ export interface ForcedRecovery {
  * @param dryRun only reports the result, without changing the log
  * @throws RuntimeError `no-log`, `no-state` or `changing`, or the errors of `openLogStorage`
  */
-export async function forceNewCluster(options: BootstrapOptions, dryRun = false): Promise<ForcedRecovery> {
+export async function forceNewCluster(options: ForceOptions, dryRun = false): Promise<ForcedRecovery> {
   const { folder, node, cluster: name, disk } = options;
-  const latest = await openMemberDisk(folder, node, name, disk).latest();
+  const memberDisk = openMemberDisk(folder, node, name, disk);
+  const latest = await memberDisk.latest();
   if (latest === undefined) throw new RuntimeError('no-log', `${folder} does not contain a log.`);
   if (disk === undefined) closeToOthers(folder);
   const number = latest.logStart?.configuration.number ?? 1;
@@ -105,7 +112,8 @@ export async function forceNewCluster(options: BootstrapOptions, dryRun = false)
     const priorCommands = snapshot?.index ?? latest.logStart?.index ?? 0;
     const singleMember = singleMemberConfiguration(options, store.origin.identity, number + 1);
     const known = priorCommands + countCommands(chosen);
-    const configuration = { ...singleMember, skipped: recoveryGap(known + countCommands(voted)) };
+    const lead = dryRun ? 0 : await latestLead(store, memberDisk, options);
+    const configuration = { ...singleMember, skipped: recoveryGap(known + countCommands(voted) + lead) };
     const recovery = { configuration, known, voted: countCommands(voted) };
     if (dryRun) return recovery;
     const last = (snapshot?.slot ?? 0) + chosen.length;
@@ -123,6 +131,16 @@ export async function forceNewCluster(options: BootstrapOptions, dryRun = false)
   } finally {
     await store.close();
   }
+}
+
+/** The latest snapshot may be in the log of an earlier configuration. */
+async function latestLead(store: LogStore, disk: MemberDisk, options: ForceOptions): Promise<number> {
+  if (options.leadOf === undefined) return 0;
+  const snapshot = await store.readSnapshot();
+  if (snapshot !== undefined) return options.leadOf(snapshot).finally(() => snapshot.close());
+  if (store.beginning?.earlier === undefined) return 0;
+  const earlier = await disk.openSealed(store.beginning.earlier);
+  return latestLead(earlier, disk, options).finally(() => earlier.close());
 }
 
 function singleMemberConfiguration(

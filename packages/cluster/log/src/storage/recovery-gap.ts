@@ -1,5 +1,5 @@
 /** The gap that needs no clock. It covers a day at more than 10,000 commands per second. */
-export const fixedRecoveryGap = 1_000_000_000;
+const fixedRecoveryGap = 1_000_000_000;
 
 /** Changing these would put later recoveries below earlier ones. */
 const epochMs: number = Date.UTC(2025, 0);
@@ -16,6 +16,7 @@ const maxFromClock: number = 2 ** 47;
 export function recoveryGap(counter: number, now: number = Date.now()): number {
   const fromClock = (now - epochMs) * numbersPerMs;
   if (counter < fromClock && fromClock <= maxFromClock) return fromClock - counter;
-  // The clock is wrong, or once was. As long as it runs, it still tells two recoveries of one state apart.
+  // The clock is wrong, or once was, so nothing orders the recoveries. It still tells two of one state apart. Without the
+  // modulo, that would either exhaust the 48 bits or leave less room between the two than a cluster uses.
   return fixedRecoveryGap + ((Math.abs(now) * numbersPerMs) % fixedRecoveryGap);
 }

@@ -20,8 +20,9 @@ export interface ForceOptions {
 export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
     const { forceNewCluster } = await import('@synod/log/internal');
+    const { revisionLead: leadOf } = await import('@synod/services/internal');
     const { id: node, data: dir, cluster, members } = await readMemberConfig(config, id);
-    const survivor = { folder: dir, node, cluster, address: members[node] ?? '' };
+    const survivor = { folder: dir, node, cluster, address: members[node] ?? '', leadOf };
     const dryRun = await forceNewCluster(survivor, true);
     const { known: committed, voted: uncommitted } = dryRun;
     if (json !== true) console.log(dataLossWarning(node, dryRun));

@@ -1,4 +1,4 @@
-import { fixedRecoveryGap, recoveryGap } from '@synod/log/internal';
+import { recoveryGap } from '@synod/log/internal';
 import { hasCode, ServiceError } from '../../protocol/errors.js';
 import { createStateMachine, type SessionStateMachine } from '../../state/machine.js';
 import { SessionTable } from '../../state/sessions.js';
@@ -111,8 +111,7 @@ async function copyCurrentRevision(
   const latestRevision = await readRevision(source);
   // Bump the revision: etcd may keep running, and the new store must not reuse a revision that etcd's clients have seen.
   // Compacting the skipped revisions makes their watches fail, so that they re-list instead of missing changes.
-  state.revision = latestRevision + Math.max(fixedRecoveryGap, recoveryGap(latestRevision));
-  // A forced recovery knows only the index, and derives the gap of the revision from it.
+  state.revision = latestRevision + recoveryGap(latestRevision);
   machine.index = state.revision;
   compact(state, state.revision);
   state.quota = quotaBytes;
