@@ -13,6 +13,6 @@ export {
   readServerConfiguration,
 } from './configuration.js';
 export { unavailableReason } from './protocol/status.js';
-export { revisionLead } from './revision-lead.js';
+export { revisionLead } from './restore-backup.js';
 export type { StoreMember } from './serve-store.js';
 export type { ElectionSettings } from './server/election-timing.js';

@@ -12,7 +12,7 @@ import { isEmptied, keepsState } from './state/image-content.js';
 import { createStateMachine, restoreMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
 import type { State } from './store/state.js';
-import { stateQuery } from './store/state-machine.js';
+import { stateQuery, storeV2 } from './store/state-machine.js';
 
 /** The first member of a cluster that is restored from a backup. */
 export interface RestoreOptions {
@@ -136,9 +136,16 @@ async function loadBackup(
   };
 }
 
-export async function* readChunks(
-  backup: Pick<Backup, 'size' | 'read'>,
-): AsyncGenerator<Uint8Array, void, undefined> {
+/** How far the store's revision is ahead of the index of a snapshot. It is 0 for a snapshot of another application. */
+export function revisionLead(snapshot: Pick<Backup, 'index' | 'size' | 'read'>): Promise<number> {
+  const machine = createStateMachine(storeV2());
+  return machine.restore(readChunks(snapshot), snapshot.index).then(
+    () => (machine.query(stateQuery) as State).revision - snapshot.index,
+    () => 0,
+  );
+}
+
+async function* readChunks(backup: Pick<Backup, 'size' | 'read'>): AsyncGenerator<Uint8Array> {
   for (let offset = 0; offset < backup.size; offset += chunkBytes)
     yield await backup.read(offset, chunkBytes);
 }

@@ -6,7 +6,7 @@ import { temporaryDir } from '@synod/testing';
 import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { replaceBackup } from '../src/client/replace-backup.js';
-import { revisionLead } from '../src/revision-lead.js';
+import { revisionLead } from '../src/restore-backup.js';
 import { createStateMachine } from '../src/state/machine.js';
 import { storeV2 } from '../src/store/state-machine.js';
 import { servedMembers } from './etcd/served-members.js';

@@ -16,7 +16,8 @@ export interface Access {
   readonly gid: number;
 }
 
-/** Overrides what an entry takes from its directory, except for the owner. */
+export type Overrides = Partial<Access>;
+
 export const ownerOnly: Omit<Access, 'uid'> = { mode: 0o700, gid: -1 };
 
 /**
@@ -47,7 +48,7 @@ function setOwner(path: string, { uid, gid }: Access): void {
   }
 }
 
-export function makePrivateDirectory(path: string, overrides?: Partial<Access>): void {
+export function makePrivateDirectory(path: string, overrides?: Overrides): void {
   const access = { ...accessIn(statSync(dirname(path))), ...overrides };
   mkdirSync(path, access.mode);
   setOwner(path, access);
