@@ -44,7 +44,8 @@ async function processCluster(format: string) {
     });
     child.on('message', ({ event }: { event: string }) => alarms.has(event) && raised.push(`${id} ${event}`));
     children.set(id, child);
-    await call(id, 'read');
+    // A read expires if the other members start late.
+    await until(() => call(id, 'read').then(() => true));
   };
   const compact = async (id: string) => {
     await call(id, 'read');
