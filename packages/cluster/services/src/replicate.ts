@@ -159,12 +159,8 @@ export async function openMember<Command, Result, Query, Reply>(
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
     snapshotAside: true,
-    snapshotOnStop: (readIndex) =>
-      loop?.wantsFinalSnapshot(readIndex) === true && !reporter.hasLossySnapshots,
-    onLeader: createLeaderListener(
-      [monitor, reporter, metrics, { onLeaderChange: () => loop?.onLeaderChange() }],
-      clients,
-    ),
+    snapshotOnStop: (index) => loop?.wantsFinalSnapshot(index) === true && !reporter.hasLossySnapshots,
+    onLeader: createLeaderListener(() => [monitor, reporter, metrics, loop], clients),
     onRequest: (request, respond, disconnected, flow) => {
       clients.register(respond, disconnected);
       if (service !== undefined) handleRequest(service, request, respond, disconnected, flow);
@@ -202,11 +198,11 @@ export async function openMember<Command, Result, Query, Reply>(
 }
 
 function createLeaderListener(
-  observers: readonly (Pick<EventReporter, 'onLeaderChange'> | undefined)[],
+  observers: () => readonly (Pick<EventReporter, 'onLeaderChange'> | undefined)[],
   clients: ConnectedClients,
 ): EventReporter['onLeaderChange'] {
   return (leader) => {
-    for (const observer of observers) observer?.onLeaderChange(leader);
+    for (const observer of observers()) observer?.onLeaderChange(leader);
     if (leader !== undefined) clients.notifyLeaderChange();
   };
 }
