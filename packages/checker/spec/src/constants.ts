@@ -6,6 +6,8 @@ export interface Shape {
   readonly what: string;
   /** Whether a value has this type. */
   readonly fits: (value: TlaValue) => boolean;
+  /** The shape of the elements, if this is the shape of a set. */
+  readonly element?: Shape;
 }
 
 /** A value that can be compared with `===`: a model value, a string or an integer. */
@@ -16,11 +18,17 @@ export const scalar: Shape = {
 
 export const integer: Shape = { what: 'an integer', fits: (value) => Number.isSafeInteger(value) };
 
+export const boolean: Shape = { what: 'TRUE or FALSE', fits: (value) => typeof value === 'boolean' };
+
+/** Any TLA+ value. An array stays a sequence. */
+export const anyValue: Shape = { what: 'a TLA+ value', fits: () => true };
+
 /** A set whose elements all have the given shape. */
 export function setOf(element: Shape): Shape {
   return {
     what: `a set in which each element is ${element.what}`,
     fits: (value) => value instanceof TlaSet && value.elements.every(element.fits),
+    element,
   };
 }
 
@@ -54,7 +62,7 @@ export function readConstants(
       );
     if (shape.fits(value)) continue;
     const given = constantKey(name, value);
-    const converted = arraysToSets(value);
+    const converted = arraysToSets(value, shape);
     if (!shape.fits(converted)) {
       const message = `the constant ${name} of ${module} must be ${shape.what}, got ${given}`;
       throw new InputError('bad-constant', message);
@@ -64,8 +72,9 @@ export function readConstants(
   return Object.keys(sets).length === 0 ? assignment : { ...assignment, ...sets };
 }
 
-function arraysToSets(value: TlaValue): TlaValue {
-  return isTuple(value) || value instanceof TlaSet ? set(Array.from(value, arraysToSets)) : value;
+function arraysToSets(value: TlaValue, shape: Shape | undefined): TlaValue {
+  if (shape?.fits(value) === true || !(isTuple(value) || value instanceof TlaSet)) return value;
+  return set(Array.from(value, (element) => arraysToSets(element, shape?.element)));
 }
 
 function constantKey(name: string, value: TlaValue): string {

@@ -5,6 +5,7 @@
  */
 
 export * from './constants.js';
+export { type Declaration, specification } from './declare.js';
 export { type Exploration, type ExploreOptions, explore } from './explore.js';
 export { instantiate } from './instantiate.js';
 export { depth, type Paths, shortestPaths } from './shortest-paths.js';

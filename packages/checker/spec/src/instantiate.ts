@@ -1,4 +1,4 @@
-import { InputError, product, TlaSet, type TlaValue } from '@synod/tla';
+import { equal, InputError, product, TlaSet, type TlaValue } from '@synod/tla';
 import { unchecked } from './call.js';
 import { type Constants } from './constants.js';
 import {
@@ -25,6 +25,7 @@ export function instantiate<K, S>(
 
 function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K): TransitionSystem<S> {
   const { name, variables, nextName, actions, operators, invariants } = specification;
+  const derivesActions = Object.keys(actions).length === 0;
   return {
     name,
     variables,
@@ -57,6 +58,10 @@ function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K
       return state as S;
     },
     perform(state, action, parameters) {
+      if (derivesActions)
+        return Array.from(unchecked(specification.Next(constants, state)))
+          .filter((step) => step.action === action && equal(step.parameters, parameters))
+          .map((step) => step.state);
       const definition = actions[action];
       if (definition === undefined) throw new InputError('unknown-action', `${name} has no action ${action}`);
       return definition.next(constants, state, ...parameters);

@@ -75,6 +75,13 @@ export interface Specification<K = unknown, S = unknown, V extends Vocabulary = 
   readonly variables: readonly string[];
   /** The name of the module's next-state action if it is not `Next`, such as `LeaderNext`. */
   readonly nextName?: string;
+  /** The module and the cfg file with which `synod conform` compares it, relative to the file that declares it. */
+  readonly source?: { readonly module: string; readonly cfg: string };
+  /**
+   * Set by `specification()`. `Init` then transcribes the cfg file's initial predicate, and a comparison lists the
+   * definitions that the code lacks as outside its scope.
+   */
+  readonly isDeclared?: boolean;
   /**
    * Validates the constants of a model. The bundled specifications accept an array for a set.
    *
@@ -85,6 +92,7 @@ export interface Specification<K = unknown, S = unknown, V extends Vocabulary = 
   Next(constants: K, state: S): Iterable<Step<S>>;
   /** Enumerates all states that satisfy TypeOK, reachable or not. Omitted if there are too many. */
   typeCorrect?(constants: K): Iterable<S>;
+  /** If this is empty, the actions are derived from `Next`. */
   readonly actions: { readonly [name: string]: ActionDefinition<K, S> };
   readonly operators: { readonly [name: string]: OperatorDefinition<K, S> };
   /** Operators without formals that must be TRUE in every reachable state. */
