@@ -42,8 +42,14 @@ export {
   type TransitionHandler,
 } from './tlc-output/transitions.js';
 export { mapping, product, set, type ValueEntry } from './values/constructors.js';
+export { DOMAIN, IsABag, merge, recursive } from './values/functions.js';
 export { type FromJsonOptions, fromJson, type Json, toJson } from './values/json.js';
+export { lazy, once } from './values/memo.js';
 export * from './values/operators.js';
+export { Assert, div, ENABLED, fail, mod, power } from './values/scalars.js';
+export * from './values/sequences.js';
+export * from './values/standard-sets.js';
+export { tlcOrder } from './values/tlc-order.js';
 export {
   equal,
   isTuple,
@@ -52,6 +58,7 @@ export {
   modelValue,
   nameOf,
   TlaFunction,
+  type TlaMapping,
   type TlaRecord,
   TlaSet,
   type TlaValue,

@@ -75,4 +75,5 @@ export {
   partsOf,
 } from './values/partial.js';
 export { assertRecord, isReadableAsRecord } from './values/record.js';
+export { stringRanks } from './values/tlc-order.js';
 export { hashOfKey } from './values/value.js';

@@ -1,4 +1,5 @@
 import type { TlaValue } from '@synod/tla';
+import { stringRanks } from '@synod/tla/internal';
 import { type Span } from '../parse/syntax.js';
 import { isTypedName } from './json-number.js';
 import {
@@ -36,12 +37,6 @@ export const maskedWord: number = masked.id << 1;
 export function stringOrder(orderedTexts: readonly string[]): (left: string, right: string) => number {
   const rank = stringRanks(orderedTexts);
   return (left, right) => rank(left) - rank(right) || (left < right ? -1 : left > right ? 1 : 0);
-}
-
-/** The position of a string in `orderedTexts`. All other strings share the last rank. */
-function stringRanks(orderedTexts: readonly string[]): (text: string) => number {
-  const ranks = new Map(Array.from(new Set(orderedTexts), (text, index) => [text, index]));
-  return (text) => ranks.get(text) ?? ranks.size;
 }
 
 /** Interns the sets and functions of more than `maxFlatSize` items, as trees; see `trees/store.ts`. */

@@ -76,7 +76,7 @@ describe('sets', () => {
   test('map and interval', () => {
     expect(key(map(interval(-2, 2), (n) => n * n))).toBe('{0, 1, 4}');
     expect(key(interval(2, 1))).toBe('{}');
-    expect(() => interval(0, 1e9)).toThrow(EvaluationError);
+    expect(() => interval(0, 1e9).elements).toThrow(EvaluationError);
   });
 });
 

@@ -1,13 +1,17 @@
 import { EvaluationError } from '../error.js';
-import { withLimit } from '../limits.js';
 import { entryOf, set, setOf } from './constructors.js';
+import { LazyFunction } from './lazy-function.js';
+import { elementOf, isLazy, isTooLarge, LazySet, lazyFilter, lazyUnion, sizeOf } from './lazy-set.js';
 import { assertRecord } from './record.js';
+import { fail, requireIntegers } from './scalars.js';
 import {
   binarySearch,
+  equal,
   hashOfKey,
   isTuple,
   key,
   TlaFunction,
+  type TlaMapping,
   type TlaRecord,
   TlaSet,
   type TlaValue,
@@ -23,6 +27,7 @@ export function equalSets(left: TlaSet, right: TlaSet): boolean {
 
 /** `source \cup {value}`. Returns the same object if the value is already an element. */
 export function including<T extends TlaValue>(source: TlaSet<T>, value: T): TlaSet<T> {
+  if (isLazy(source)) return lazyUnion([source, set([value])]);
   const valueKey = key(value);
   const position = binarySearch(source, value, valueKey);
   if (position >= 0) return source;
@@ -34,19 +39,42 @@ export function including<T extends TlaValue>(source: TlaSet<T>, value: T): TlaS
   );
 }
 
+/** `source \ {value}` */
+export function excluding<T extends TlaValue>(source: TlaSet<T>, value: TlaValue): TlaSet<T> {
+  if (isLazy(source)) return difference(source, set([value]));
+  const index = binarySearch(source, value, key(value));
+  return index < 0
+    ? source
+    : new TlaSet(source.elements.toSpliced(index, 1), source.keys.toSpliced(index, 1));
+}
+
 /** `left \cup right` */
 export function union<T extends TlaValue>(left: TlaSet<T>, right: TlaSet<T>): TlaSet<T> {
-  return set([...left, ...right]);
+  return isLazy(left) || isLazy(right) ? lazyUnion([left, right]) : set([...left, ...right]);
+}
+
+/** `UNION sets`. A set of sets enumerates its elements, so pass an array if they are large or infinite. */
+export function UNION<T extends TlaValue>(sets: Iterable<TlaSet<T>>): TlaSet<T> {
+  const parts = [...sets];
+  for (const part of parts) if (!(part instanceof TlaSet)) fail(`UNION expects a set, got ${key(part)}`);
+  if (!(sets instanceof TlaSet) && parts.some(isLazy)) return lazyUnion(parts);
+  return set(parts.flatMap((part) => part.elements));
 }
 
 /** `left \cap right` */
 export function intersection<T extends TlaValue>(left: TlaSet<T>, right: TlaSet): TlaSet<T> {
-  return filter(left, (element) => right.has(element));
+  if (!isLazy(left) || (isLazy(right) && !isTooLarge(left)))
+    return filter(left, (element) => right.has(element));
+  const common = filter(right, (element) => left.has(element));
+  return isLazy(common) && isTooLarge(right)
+    ? filter(left, (element) => right.has(element))
+    : map(common, (element) => elementOf(left, element));
 }
 
 /** `left \ right` */
 export function difference<T extends TlaValue>(left: TlaSet<T>, right: TlaSet): TlaSet<T> {
-  return filter(left, (element) => !right.has(element));
+  const isKept = (element: T): boolean => !right.has(element);
+  return isLazy(left) ? lazyFilter(left, isKept, !isLazy(right)) : filter(left, isKept);
 }
 
 /** `{x \in source : condition(x)}` */
@@ -75,21 +103,39 @@ export function map<T extends TlaValue, U extends TlaValue>(
 
 /** `left \subseteq right` */
 export function isSubset(left: TlaSet, right: TlaSet): boolean {
+  if (left === right) return true;
+  if (left instanceof LazySet && right instanceof LazySet) {
+    const [inner, outer] = [left.description, right.description];
+    if (inner.bounds && outer.bounds)
+      return inner.bounds[0] >= outer.bounds[0] && inner.bounds[1] <= outer.bounds[1];
+    if (inner.powersetOf && outer.powersetOf) return isSubset(inner.powersetOf, outer.powersetOf);
+  }
   return left.elements.every((element) => right.has(element));
 }
 
 /** `low..high`, as a set. Empty if `high` is smaller. */
 export function interval(low: number, high: number): TlaSet<number> {
-  if (high - low >= 10_000_000)
-    throw withLimit(new EvaluationError(`${low}..${high} is too large to enumerate`), 'enumeration');
-  return set(Array.from({ length: Math.max(0, high - low + 1) }, (_, index) => low + index));
+  if (high - low < 64) return set(range(low, high));
+  requireIntegers('..', low, high);
+  return new LazySet({
+    name: () => `${low}..${high}`,
+    size: () => high - low + 1,
+    has: (value) => Number.isInteger(value) && (value as number) >= low && (value as number) <= high,
+    enumerate: () => range(low, high),
+    bounds: [low, high],
+  });
 }
 
-/** `[x \in domain |-> value(x)]`. The callback also receives the argument's index in the domain. */
+/**
+ * `[x \in domain |-> value(x)]`. The callback also receives the argument's index in the domain, or -1 if the domain
+ * cannot be enumerated. Such a function is evaluated on demand.
+ */
 export function functionOn<K extends TlaValue, V extends TlaValue>(
   domain: TlaSet<K>,
   value: (argument: K, index: number) => V,
 ): TlaFunction<K, V> {
+  if (isLazy(domain) && isTooLarge(domain))
+    return new LazyFunction(domain, (argument) => value(argument, -1));
   return new TlaFunction(domain.elements, domain.elements.map(value));
 }
 
@@ -100,8 +146,10 @@ export function functionOn<K extends TlaValue, V extends TlaValue>(
  */
 export function at<K extends TlaValue, V extends TlaValue>(f: TlaFunction<K, V>, argument: K): V;
 export function at<V extends TlaValue>(f: readonly V[], argument: number): V;
-export function at(f: TlaFunction | TlaRecord | readonly TlaValue[], argument: TlaValue): TlaValue {
+export function at<V extends TlaValue>(f: TlaMapping<TlaValue, V>, argument: TlaValue): V;
+export function at(f: TlaMapping, argument: TlaValue): TlaValue {
   if (f instanceof TlaFunction) {
+    if (f instanceof LazyFunction) return f.at(argument);
     const index = f.indexOf(argument);
     if (index >= 0) return f.valueAt(index);
   } else if (isTuple(f)) {
@@ -128,15 +176,20 @@ export function except<K extends TlaValue, V extends TlaValue>(
   f: TlaFunction<K, V>,
   argument: K,
   value: V,
-): TlaFunction<K, V> {
-  if (!(f instanceof TlaFunction)) return tupleOrRecordExcept(f, argument, value) as TlaFunction<K, V>;
+): TlaFunction<K, V>;
+export function except<V extends TlaValue>(f: readonly V[], argument: number, value: V): readonly V[];
+export function except<F extends TlaMapping>(f: F, argument: TlaValue, value: TlaValue): F;
+export function except(f: TlaMapping, argument: TlaValue, value: TlaValue): TlaMapping {
+  if (!(f instanceof TlaFunction)) return tupleOrRecordExcept(f, argument, value);
+  if (f instanceof LazyFunction && !Number.isFinite(sizeOf(f.domainSet)))
+    return new LazyFunction(f.domainSet, (other) => (equal(other, argument) ? value : f.at(other)));
   const index = f.indexOf(argument);
   if (index < 0 || f.values[index] === value) return f;
   let updates = exceptCache.get(f);
   if (updates === undefined) exceptCache.set(f, (updates = []));
   // Records, tuples and sets are usually fresh objects, so cache them by key.
   const id = typeof value === 'object' ? `\0${key(value)}` : value;
-  const cached = (updates[index] ??= new Map()).get(id)?.deref() as TlaFunction<K, V> | undefined;
+  const cached = (updates[index] ??= new Map()).get(id)?.deref() as TlaFunction | undefined;
   if (cached !== undefined) return cached;
   const updated = new TlaFunction(f.domain, f.values.with(index, value));
   updates[index].set(id, new WeakRef(updated));
@@ -147,7 +200,7 @@ function tupleOrRecordExcept(
   f: readonly TlaValue[] | TlaRecord,
   argument: TlaValue,
   value: TlaValue,
-): TlaValue {
+): TlaMapping {
   if (!isTuple(f)) return hasField(f, argument) ? { ...f, [argument]: value } : f;
   const index = tupleIndex(f, argument);
   return index < 0 ? f : f.with(index, value);

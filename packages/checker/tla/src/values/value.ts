@@ -18,6 +18,10 @@ export type TlaRecord = { readonly [field: string]: TlaValue };
 export type TlaValue =
   number | bigint | boolean | string | ModelValue | readonly TlaValue[] | TlaRecord | TlaSet | TlaFunction;
 
+/** A function in any of its representations: a tuple is a function on 1..n, and a record is one on strings. */
+export type TlaMapping<K extends TlaValue = TlaValue, V extends TlaValue = TlaValue> =
+  TlaFunction<K, V> | readonly V[] | { readonly [field: string]: V };
+
 /** Returns the model value with this name. Equal names give the same value. */
 export function modelValue(name: string): ModelValue {
   declareModelValue(name);
@@ -149,7 +153,8 @@ export function compareByKey(left: TlaValue, leftKey: string, right: TlaValue, r
   return leftKey < rightKey ? -1 : leftKey > rightKey ? 1 : 0;
 }
 
-const identifier = /^(?=[0-9_]*[A-Za-z])[A-Za-z0-9_]+$/;
+/** Matches the strings that record syntax allows as field names. */
+export const identifier: RegExp = /^(?=[0-9_]*[A-Za-z])[A-Za-z0-9_]+$/;
 
 function tupleKey(elements: readonly TlaValue[]): string {
   let text = '<<';
@@ -222,7 +227,7 @@ function mapKey(pairs: readonly (readonly [string, string])[]): string {
   return `(${pairs.map(([argument, value]) => `${argument} :> ${value}`).join(' @@ ')})`;
 }
 
-/** An immutable finite set. Its elements are distinct and in canonical order. */
+/** An immutable set. Its elements are distinct and in canonical order. */
 export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iterable<T> {
   readonly elements: readonly T[];
   /** The key of each element, parallel to `elements`. */
