@@ -14,6 +14,7 @@ export const summaries = {
     drive: 'run model-based tests against a program',
     generate: 'generate test cases from a specification',
     coverage: 'measure the coverage of a specification by traces',
+    conform: "compare your TypeScript specification, or Synod's, with its TLA+",
     types: 'generate TypeScript types from a specification',
     export: 'export a state graph with TLC (requires Java)',
     graph: 'convert a TLC state graph, or print its statistics',
@@ -22,7 +23,6 @@ export const summaries = {
   },
   'Bundled Paxos specifications:': {
     learn: 'take a course from TLA+ to a replicated log, with graded exercises',
-    conform: "compare Synod's TypeScript with its TLA+ and with TLC's states",
     models: 'list the bundled models',
     show: 'show a state of a model and its transitions',
     live: 'check liveness: Paxos eventually chooses a value',

@@ -78,3 +78,8 @@ function rejectOverriddenOption(
 }
 
 export const usageError = (message: string): CommanderError => new CommanderError(2, 'synod.usage', message);
+
+/** Whether an argument names a TypeScript or JavaScript module. */
+export function isCodeFile(argument: string): boolean {
+  return /\.m?[jt]s$/.test(argument);
+}

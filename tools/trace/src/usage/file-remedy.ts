@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { closestMatch } from '@synod/tla/internal';
 import type { Command } from 'commander';
+import { isCodeFile } from '../terminal/arguments.js';
 import { isPattern } from '../terminal/patterns.js';
 import { shellQuote } from '../terminal/shell-quote.js';
 
@@ -21,12 +22,13 @@ const isTrace = (path: string): boolean => /\.(?:ndjson|jsonl?|log)$/.test(path)
 /** The command to run instead, if this one does not take a user's files. */
 export function commandForFile(command: Command): string | undefined {
   const options = bundledOnly.get(command.name());
-  if (options === undefined) return undefined;
+  if (options === undefined || command.args.some(isCodeFile)) return undefined;
   const module = command.args
     .map((path) => (isModule(path) ? path : withExtension(path, '.tla')))
     .find((path) => path !== undefined);
   const trace = command.args.find(isTrace);
-  const intro = `"synod ${command.name()}" is for the bundled models; for your own, run`;
+  const code = command.name() === 'conform' ? 'TypeScript files and ' : '';
+  const intro = `"synod ${command.name()}" is for ${code}the bundled models; for your own, run`;
   if (trace !== undefined) return `${intro} ${validation(trace, module)}`;
   return module && `${intro} "synod check ${shellQuote(module)}${options}"`;
 }
@@ -66,7 +68,7 @@ export function fileRemedy(command: Command): string | undefined {
       return pathRemedy(missing, '.tla') ?? pathRemedy(cfg, '.cfg');
     if (command.name() === 'check' && args.some(isModule) && missing === undefined) return undefined;
   }
-  const takesModule = /^(?:explore|prove|translate)$/.test(command.name());
+  const takesModule = /^(?:explore|prove|translate|transcribe)$/.test(command.name());
   if (!takesModule && command.options.every(({ long }) => long !== '--spec')) return undefined;
   const module = args.find(isModule);
   const strayCfg = [model ?? '', ...args].find(isCfg);

@@ -24,13 +24,14 @@ export async function decidingGuard(task: GuardTask): Promise<Conjunct | undefin
 }
 
 function measureInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
-  return new Promise((resolvePromise, reject) => {
+  return new Promise((resolvePromise) => {
     const worker = new Worker(new URL('./guard-worker.js', import.meta.url), {
       workerData: task,
       execArgv: [],
     });
     worker.once('message', resolvePromise);
-    worker.once('error', reject);
+    // A divergence is still reported if the code cannot run in another thread.
+    worker.once('error', () => resolvePromise([]));
   });
 }
 

@@ -3,6 +3,7 @@ import { type Profiler, Session } from 'node:inspector';
 import { parentPort, workerData } from 'node:worker_threads';
 import { instantiate, type Specification, type TransitionSystem } from '@synod/spec';
 import { InputError, key, parseValue, type TlaValue } from '@synod/tla';
+import { importCode } from '../transcription/import-code.js';
 import type { FunctionCounts, GuardTask } from './failing-guard.js';
 
 // V8 reports block coverage only for code compiled after coverage starts. A fresh worker guarantees that the
@@ -14,8 +15,8 @@ session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true 
 parentPort?.postMessage(await measureAction(workerData as GuardTask));
 
 async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]> {
-  const module = (await import(task.module)) as Record<string, Specification | undefined>;
-  const named = module[task.exportName];
+  const module = (await importCode(task.module)) as Record<string, Specification | undefined>;
+  const named = module[task.exportName] ?? Object.values(module).find((one) => one?.name === task.exportName);
   if (named === undefined)
     throw new InputError('no-export', `${task.module} does not export ${task.exportName}`);
   // A module with several next-state relations has a specification for each.

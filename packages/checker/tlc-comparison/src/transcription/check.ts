@@ -69,7 +69,12 @@ interface BundledOptions {
   readonly failsOnError?: boolean;
 }
 
-type Outcome = { readonly report: TranscriptionReport; readonly conclusion: Conclusion };
+interface Outcome {
+  readonly report: TranscriptionReport;
+  readonly conclusion: Conclusion;
+  /** What ended the comparison early. */
+  readonly error?: SynodError;
+}
 
 /** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
 export async function concludeTranscription(
@@ -89,7 +94,7 @@ export async function concludeTranscription(
     if (!(error instanceof SynodError)) throw error;
     const reason = error instanceof InputError ? formatError(error) : error.message;
     const conclusion = notComparedConclusion(reason);
-    return { report: inconclusiveReport(name, file, reason, conclusion), conclusion };
+    return { report: inconclusiveReport(name, file, reason, conclusion), conclusion, error };
   }
 }
 
@@ -97,7 +102,7 @@ async function compare(
   specification: Specification<unknown, unknown, Vocabulary>,
   options: TranscriptionOptions & BundledOptions & { readonly file: string; readonly cfg: string },
 ): Promise<ComparisonResult | Outcome> {
-  const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
+  const { graph, tlc, except = [], source, onProgress, file, cfg, libraries } = options;
   onProgress?.('compiling the specification');
   // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
   // mappings, so the mappings are exposed only if no export is given.
@@ -136,7 +141,7 @@ async function compare(
   const withTlc =
     graph === undefined
       ? undefined
-      : compareWithTlc((await openSpecification({ graph, spec: file, cfg })).graph(), compiled);
+      : compareWithTlc((await openSpecification({ graph, spec: file, cfg, libraries })).graph(), compiled);
   const checklist = exploredChecklist(sides.spec, compiled, tlc, { except });
   const all = [...divergences, ...(withTlc?.divergences ?? [])];
   decideComparison(

@@ -159,6 +159,8 @@ function tlcText(tlc: TlcComparison | undefined): string {
 export interface TranscriptionOptions extends RemarkOptions {
   /** The cfg file. Default: the file with the module's name, in the same directory. */
   readonly cfg?: FileReference | undefined;
+  /** More directories or jars to search for modules. */
+  readonly libraries?: readonly FileReference[] | undefined;
   /** A state graph from TLC, as `synod export` writes it. If given, its states and transitions are compared too. */
   readonly graph?: FileReference | undefined;
   /**
@@ -169,8 +171,8 @@ export interface TranscriptionOptions extends RemarkOptions {
   /** The maximum number of states to explore. Default: 1,000,000. */
   readonly limit?: number | undefined;
   /**
-   * The URL of the JavaScript module that exports the TypeScript specification, with the specification's name as the
-   * export name. If given, the report names the guard that disables a missing step.
+   * The URL of the JavaScript or TypeScript file that exports the specification. If given,
+   * the report names the guard that disables a missing step.
    */
   readonly source?: string | undefined;
   /** A TLC export that includes operator values. If given, TLC, the TLA+ module and the TypeScript code are all compared. */
@@ -185,6 +187,7 @@ export interface TranscriptionOptions extends RemarkOptions {
 
 export const transcriptionOptionKinds: OptionKinds<TranscriptionOptions> = {
   cfg: 'path',
+  libraries: 'paths',
   ...remarkOptionKinds,
   graph: 'path',
   except: 'strings',
