@@ -891,6 +891,15 @@ importers:
         specifier: 1.16.0
         version: 1.16.0
 
+  packages/transcribe:
+    dependencies:
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../checker/compiler
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+
   packages/validate:
     dependencies:
       '@synod/checklist':

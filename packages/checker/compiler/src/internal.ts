@@ -44,18 +44,31 @@ export {
   InPlaceState,
 } from './in-place/engine.js';
 export type { JsonEvent } from './in-place/step.js';
-export { contains } from './ir/analysis.js';
-export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
+export { contains, definitionsIn, reachable } from './ir/analysis.js';
+export {
+  builtin,
+  call,
+  constant,
+  type FormulaBound,
+  localUse,
+  newDefinition,
+  newLocal,
+  splitBounds,
+} from './ir/formula.js';
 export { libraryCallsTo } from './ir/library-calls.js';
-export { subformulas } from './ir/traverse.js';
+export { enclosingLabels } from './ir/plan.js';
+export { expandUnchanged, inlineCall } from './ir/substitute.js';
+export { labelsIn, subformulas, subplans } from './ir/traverse.js';
 export { evaluatedFormulas, isRecordSource, usedBuiltins, usedConstants } from './ir/used-formulas.js';
 export { loadEngine } from './load-program.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { lower } from './lower/model.js';
+export { type AbstractModule, lowerParametric, type ParametricModule } from './lower/parametric.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
-export { linesOf, placeOf, subexpressions, syntaxWarnings } from './parse/syntax.js';
+export { linesOf, parsedRange, placeOf, subexpressions, syntaxWarnings } from './parse/syntax.js';
+export { buildPlan } from './plan/planner.js';
 export {
   type KnownValue,
   type QueryDiagnostics,

@@ -38,6 +38,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/multipaxos': 'tla spec voting',
   'packages/models': 'tla spec compiler liveness conformance consensus voting paxos multipaxos',
   'packages/formula-comparison': 'tla spec compiler models',
+  'packages/transcribe': 'tla compiler',
   'packages/monitors': 'checklist tla state-space trace-validation multipaxos models',
   'packages/validate': 'checklist tla tlc compiler state-space trace-validation models monitors',
   'packages/schedules':

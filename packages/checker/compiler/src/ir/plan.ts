@@ -122,6 +122,8 @@ export interface PlanLabel {
   readonly added?: number;
   /** The body of the action's definition. */
   readonly span?: Span;
+  /** The call that gives the step this label. */
+  readonly call?: Span;
 }
 
 /** The label of a step, followed by those of its enclosing actions. */

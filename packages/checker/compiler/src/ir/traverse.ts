@@ -20,7 +20,8 @@ function isChild(value: object): value is Child {
 
 function mapFields(fields: object, transform: (child: Child) => Child): object {
   const copy: Record<string, unknown> = { ...fields };
-  for (const name in copy) if (name !== 'span') copy[name] = mapField(copy[name], transform);
+  for (const name in copy)
+    if (name !== 'span' && name !== 'call') copy[name] = mapField(copy[name], transform);
   return copy;
 }
 

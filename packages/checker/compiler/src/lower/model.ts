@@ -99,7 +99,11 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
 }
 
 /** Returns a function that lowers the definition that the cfg file names after a keyword. */
-function namedLowerer(scope: Scope, config: Config, lowering: Lowering) {
+export function namedLowerer(
+  scope: Scope,
+  config: Config,
+  lowering: Lowering,
+): (name: string, keyword: string) => Named {
   return (name: string, keyword: string): Named => {
     const { span } = definitionNamed(name, scope, config, keyword);
     const call = callOf(name, [], { ...span, text: name });
@@ -185,7 +189,7 @@ function rejectRecursiveTemporal(formula: Formula, { facts: analysis }: Lowering
 }
 
 /** The behaviour specification of a model: its SPECIFICATION, or else its INIT and NEXT. */
-function behaviourSpecification(
+export function behaviourSpecification(
   config: Config,
   specification: Specification | undefined,
   lowerNamed: (name: string, keyword: string) => Named,

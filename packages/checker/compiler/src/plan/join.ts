@@ -22,6 +22,7 @@ export function planJoin(
   build: (then: Continuation) => Plan,
 ): Plan {
   const { lowering, joins, terminals } = planner;
+  if (planner.replaceCall !== undefined) return build(then);
   const enclosing = joins.get(then);
   // Nested branches use the enclosing join.
   if (enclosing !== undefined && enclosing.entry.label === entry.label) return build(then);

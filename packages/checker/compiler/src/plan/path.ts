@@ -11,6 +11,11 @@ import { withCheckedReads } from './checked-reads.js';
 export interface PlannerInput extends Pick<Lowered, 'lowering' | 'variables'> {
   /** The events that the user has named. The plan keeps their calls and their choices visible in its labels. */
   readonly events?: readonly EventSignature[] | undefined;
+  /**
+   * Set for a plan that people read. It may replace a call, which is otherwise inlined. Such a plan also has no joins,
+   * and tests a condition once, however many of its disjuncts hold.
+   */
+  readonly replaceCall?: (call: Formula<'call'>, assigned: ReadonlySet<number>) => Formula | undefined;
 }
 
 /** The context for compiling Init or an action into a plan: the ordered tests and assignments that generate its states. */

@@ -124,8 +124,11 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
       const inner: Planner = hasActions ? { ...planner, joins: new WeakMap() } : planner;
       return planLet(formula.definitions, planStep(inner, formula.body, path, then), span);
     }
-    case 'call':
+    case 'call': {
+      const replacement = planner.replaceCall?.(formula, path.assigned);
+      if (replacement !== undefined) return planStep(planner, replacement, path, then);
       return planSharedCall(planner, formula, path, then, (use) => planCall(planner, use, path, then));
+    }
     case 'unchanged':
       return planStep(planner, expandUnchanged(formula, lowering), path, then);
     case 'compose':
@@ -151,7 +154,10 @@ function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
   // subformulas, because evaluation may never read the variable.
   if (inEnabled && unassignedReads(planner, [formula], path).length > 0) return false;
   if (!inEnabled && assigned.size === variables.length) return true;
-  return [...effects(formula)].every((effect) => effect !== 'branches' && assigned.has(effect));
+  const isForReading = planner.replaceCall !== undefined;
+  return [...effects(formula)].every((effect) =>
+    effect === 'branches' ? isForReading : assigned.has(effect),
+  );
 }
 
 /**
@@ -330,6 +336,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
           within: label,
           around: planner.around,
           span: body.span,
+          call: span,
           isHelper: labelDepth > 0 && path.isInChoice !== true,
         },
         isInChoice: false,
