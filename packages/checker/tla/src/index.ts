@@ -1,5 +1,5 @@
 /**
- * Low-level API. TLA+ values, and parsers for cfg files and the output of TLC.
+ * Low-level API. TLA+ values and operators, and parsers for cfg files and the output of TLC.
  *
  * @packageDocumentation
  */

@@ -1,3 +1,4 @@
+import { EvaluationError } from '../error.js';
 import { set } from './constructors.js';
 import { lazy } from './memo.js';
 import { fail, failAtLimit } from './scalars.js';
@@ -78,7 +79,7 @@ export class LazySet<T extends TlaValue = TlaValue> extends TlaSet<T> {
     const { isComparable, has, isDerived } = this.#description;
     if (isDerived && this.#enumerated !== undefined) return this.#enumerated.has(value);
     if (isComparable?.(value) !== false) return has(value);
-    if (typeof value === 'symbol' && nameOf(value)[1] !== '_') return false;
+    if (typeof value === 'symbol' && !/^._./.test(nameOf(value))) return false;
     return fail(`cannot compare ${show(value)} with the elements of ${show(this)}: their types differ`);
   }
 
@@ -118,6 +119,24 @@ export function elementOf<T extends TlaValue>(source: TlaSet<T>, member: TlaValu
   if (typeof member !== 'object') return member as T;
   const represent = descriptionOf(source)?.represent;
   return represent?.(member) ?? (source.elements[binarySearch(source, member, key(member))] as T);
+}
+
+/**
+ * Whether each value is in its set. TLC stops at the first that is not, in an order that is unknown here, so an
+ * incomparable value is an error only if no other value decides.
+ */
+export function allAreMembers(values: readonly TlaValue[], setAt: (index: number) => TlaSet): boolean {
+  let failure: EvaluationError | undefined;
+  for (let i = 0; i < values.length; i++) {
+    try {
+      if (!setAt(i).has(values[i] as TlaValue)) return false;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+      failure ??= error;
+    }
+  }
+  if (failure !== undefined) throw failure;
+  return true;
 }
 
 /** @param inheritsInfinity whether the result is infinite if one of the sources is */

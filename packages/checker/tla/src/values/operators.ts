@@ -1,7 +1,16 @@
 import { EvaluationError } from '../error.js';
 import { entryOf, set, setOf } from './constructors.js';
 import { LazyFunction } from './lazy-function.js';
-import { elementOf, isLazy, isTooLarge, LazySet, lazyFilter, lazyUnion, sizeOf } from './lazy-set.js';
+import {
+  allAreMembers,
+  elementOf,
+  isLazy,
+  isTooLarge,
+  LazySet,
+  lazyFilter,
+  lazyUnion,
+  sizeOf,
+} from './lazy-set.js';
 import { assertRecord } from './record.js';
 import { fail, requireIntegers } from './scalars.js';
 import {
@@ -110,7 +119,7 @@ export function isSubset(left: TlaSet, right: TlaSet): boolean {
       return inner.bounds[0] >= outer.bounds[0] && inner.bounds[1] <= outer.bounds[1];
     if (inner.powersetOf && outer.powersetOf) return isSubset(inner.powersetOf, outer.powersetOf);
   }
-  return left.elements.every((element) => right.has(element));
+  return allAreMembers(left.elements, () => right);
 }
 
 /** `low..high`, as a set. Empty if `high` is smaller. */
@@ -127,16 +136,21 @@ export function interval(low: number, high: number): TlaSet<number> {
 }
 
 /**
- * `[x \in domain |-> value(x)]`. The callback also receives the argument's index in the domain, or -1 if the domain
- * cannot be enumerated. Such a function is evaluated on demand.
+ * `[x \in domain |-> value(x)]`. The callback also receives the argument's index in the domain, or -1 if that cannot be
+ * enumerated. As in TLC, such a function, or one that fails for some arguments, is evaluated on demand.
  */
 export function functionOn<K extends TlaValue, V extends TlaValue>(
   domain: TlaSet<K>,
   value: (argument: K, index: number) => V,
 ): TlaFunction<K, V> {
-  if (isLazy(domain) && isTooLarge(domain))
-    return new LazyFunction(domain, (argument) => value(argument, -1));
-  return new TlaFunction(domain.elements, domain.elements.map(value));
+  try {
+    return new TlaFunction(domain.elements, domain.elements.map(value));
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return new LazyFunction(domain, (x) =>
+      value(x, isTooLarge(domain) ? -1 : binarySearch(domain, x, key(x))),
+    );
+  }
 }
 
 /**

@@ -1,7 +1,6 @@
-import { EvaluationError } from '../error.js';
 import { product, set } from './constructors.js';
 import { argumentsOf, isFunction, isSequence, valuesOf } from './functions.js';
-import { elementOf, LazySet, type SetDescription, show, sizeOf } from './lazy-set.js';
+import { allAreMembers, elementOf, LazySet, type SetDescription, show, sizeOf } from './lazy-set.js';
 import { at, including, interval, isSubset, map } from './operators.js';
 import { fail, failAtLimit, requireIntegers } from './scalars.js';
 import { sequenceOn } from './sequences.js';
@@ -122,29 +121,6 @@ export function Permutations<T extends TlaValue>(base: TlaSet<T>): TlaSet<TlaFun
   return set(orders.map((order) => new TlaFunction(base.elements, order)));
 }
 
-/**
- * Whether each value of a function is in its range. TLC stops at the first that is not, in an order that is unknown
- * here, so an incomparable value is an error only if no other value decides.
- */
-function isInRanges(
-  f: TlaMapping,
-  domain: readonly TlaValue[],
-  rangeAt: (argument: TlaValue) => TlaSet,
-): boolean {
-  let failure: EvaluationError | undefined;
-  const holds = valuesOf(f).every((value, index) => {
-    try {
-      return rangeAt(domain[index] as TlaValue).has(value);
-    } catch (error) {
-      if (!(error instanceof EvaluationError)) throw error;
-      failure ??= error;
-      return true;
-    }
-  });
-  if (holds && failure !== undefined) throw failure;
-  return holds;
-}
-
 /** The functions on a domain, with a range for each argument. `build` gets their values in the domain's order. */
 function functionSet<F extends TlaValue>(
   domain: TlaSet,
@@ -159,7 +135,9 @@ function functionSet<F extends TlaValue>(
       const given = argumentsOf(f as TlaMapping);
       if (given.length !== domain.size) return false;
       const hasDomain = given === domain.elements || given.every((argument) => domain.has(argument));
-      return hasDomain && isInRanges(f as TlaMapping, given, rangeAt);
+      return (
+        hasDomain && allAreMembers(valuesOf(f as TlaMapping), (index) => rangeAt(given[index] as TlaValue))
+      );
     },
     enumerate: () => Array.from(product(domain.elements.map(rangeAt)), build) as F[],
     represent: (f) => build(domain.elements.map((x) => elementOf(rangeAt(x), at(f as TlaMapping, x)))) as F,
