@@ -1454,6 +1454,9 @@ importers:
       '@synod/trace-validation':
         specifier: workspace:*
         version: link:../../packages/checker/trace-validation
+      '@synod/transcribe':
+        specifier: workspace:*
+        version: link:../../packages/transcribe
       '@synod/validate':
         specifier: workspace:*
         version: link:../../packages/validate

@@ -14,6 +14,7 @@ export const summaries = {
     drive: 'run model-based tests against a program',
     generate: 'generate test cases from a specification',
     coverage: 'measure the coverage of a specification by traces',
+    transcribe: 'write a specification as TypeScript, and check it',
     conform: "compare your TypeScript specification, or Synod's, with its TLA+",
     types: 'generate TypeScript types from a specification',
     export: 'export a state graph with TLC (requires Java)',
@@ -72,6 +73,7 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   drive: async () => (await import('./checker/drive/command.js')).addDrive,
   generate: async () => (await import('./checker/generate/command.js')).addGenerate,
   coverage: async () => (await import('./checker/coverage/command.js')).addCoverage,
+  transcribe: async () => (await import('./checker/transcribe/command.js')).addTranscribe,
   types: async () => (await import('./checker/types/command.js')).addTypes,
   export: async () => (await import('./checker/export/command.js')).addExport,
   graph: async () => (await import('./checker/graph/command.js')).addGraph,
@@ -117,12 +119,12 @@ export const commonCommands: Names = nameSet(
 
 /** Commands whose memory use grows with their input. They run in a worker thread. `check` and `explore` choose by their files. */
 export const memoryIntensiveCommands: Names = nameSet(
-  'conform coverage drive eval export generate graph history live prove show study types valence validate',
+  'conform coverage drive eval export generate graph history live prove show study transcribe types valence validate',
 );
 
 /** Commands whose exit code is a verdict. They run to their end even if nothing reads their output. */
 export const checkingCommands: Names = nameSet(
-  'check conform coverage drive explore export history learn live prove simulate study validate',
+  'check conform coverage drive explore export history learn live prove simulate study transcribe validate',
 );
 
 /** Finds the command name. `--project` is the only global option that takes a value. */

@@ -241,7 +241,7 @@ describe('verdicts', () => {
   const filesWith = (pattern: RegExp) => sources.filter((file) => pattern.test(read(file)));
 
   it.each([
-    ...'coverage drive prove history learn live certificate simulate'
+    ...'coverage drive prove history learn live certificate simulate transcribe'
       .split(' ')
       .map((name) => `${name}/command`),
     'paxos/check/command',

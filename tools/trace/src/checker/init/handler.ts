@@ -1,7 +1,8 @@
-import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { basename, join, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import { synodCommand } from '../../terminal/synod-command.js';
+import { exists, writeAllOrNone } from '../../terminal/write-all.js';
 import { findInstallSource, hasSynod, needsAllowGit, repositoryRoot, toPosixPath } from './repository.js';
 import type { NewFile, Template } from './template.js';
 import { tickets } from './tickets.js';
@@ -26,7 +27,7 @@ export function initCommand(dir: string, cwd: string = process.cwd(), template: 
     ...file,
     path: toPosixPath(relative(start, join(root, file.path))),
   }));
-  writeAllOrNone(files, start);
+  writeNewFiles(files, start);
   console.log(formatInstructions(template, files, source, hasSynod(join(root, target)), synodCommand(start)));
   if (needsAllowGit(source, start, root))
     console.log(
@@ -47,38 +48,13 @@ function filesOf({ files, workflow }: Template, dir: string, source: string): re
   ];
 }
 
-function writeAllOrNone(files: readonly NewFile[], cwd: string): void {
+function writeNewFiles(files: readonly NewFile[], cwd: string): void {
   const existing = files.find(({ path }) => exists(join(cwd, path)));
   if (existing !== undefined) {
     const message = `${existing.path} already exists, so no files were written. Choose another directory: synod init DIR`;
     throw new InputError('init', message);
   }
-  // The files and directories created so far, to remove on failure.
-  const created: string[] = [];
-  for (const { path, text } of files) {
-    const file = join(cwd, path);
-    try {
-      const dir = mkdirSync(dirname(file), { recursive: true });
-      if (dir !== undefined) created.push(dir);
-      writeFileSync(file, text, { flag: 'wx' });
-      created.push(file);
-    } catch (cause) {
-      for (const createdPath of created) rmSync(createdPath, { recursive: true, force: true });
-      const message = `cannot write this file, so no files were written: ${(cause as Error).message}`;
-      throw new InputError('init', message, { file: path }, { cause });
-    }
-  }
-}
-
-/** Whether the path exists, even as a dangling symlink. */
-function exists(file: string): boolean {
-  try {
-    lstatSync(file);
-    return true;
-  } catch {
-    // Other problems with the path are reported when the file is written.
-    return false;
-  }
+  writeAllOrNone('init', files, cwd);
 }
 
 function formatInstructions(
