@@ -5,6 +5,7 @@ import type { RemarkOptions } from '@synod/checklist/internal';
 import { InputError } from '@synod/tla';
 import { concludeTranscription, type Divergence } from '@synod/tlc-comparison/internal';
 import { terminalProgress } from '../../terminal/progress.js';
+import { shellQuote } from '../../terminal/shell-quote.js';
 import { displayPath } from '../open/compare-transcriptions.js';
 import { cfgOf, type SpecificationOptions } from '../open/specification.js';
 import { loadCode, placeInCode } from './load.js';
@@ -62,7 +63,7 @@ async function compare(
   const divergences = outcome.report.differences.map(({ divergence }) => divergence);
   const blamesModel = divergences.some(isInModule) && !divergences.some(isMismatch);
   const blame = `The violation is the model's: the code has the same states and steps as ${module}.`;
-  const tooLarge = `The model is too large to compare, with over a million states, so ${file} is not checked. Use --cfg with smaller constants.`;
+  const tooLarge = `The model is too large to compare, with over a million states, so ${file} is not checked. Check it with smaller constants: synod conform ${shellQuote(file)} --cfg SMALLER.cfg`;
   const report = outcome.error?.code === 'limit' ? tooLarge : outcome.report.text;
   return { ...outcome, module, blamesModel, text: blamesModel ? `${report}\n\n${blame}` : report };
 }

@@ -10,6 +10,9 @@ interface Transcribed {
   readonly cfg: string;
 }
 
+/** In parts, because the bundler rewrites this expression even in a string. */
+const ownUrl = ['import', 'meta', 'url'].join('.');
+
 /** The vitest test that repeats the command's check. Its paths are relative to itself, so it runs in any directory. */
 export function testText(
   { out, name, exportName, module, cfg }: Transcribed,
@@ -17,7 +20,7 @@ export function testText(
 ): string {
   const quote = (text: string): string => `'${text.replaceAll("'", "\\'")}'`;
   const url = (path: string): string =>
-    `new URL(${quote(relative(out, path).split(sep).map(encodeURIComponent).join('/') || '.')}, import.meta.url)`;
+    `new URL(${quote(relative(out, path).split(sep).map(encodeURIComponent).join('/') || '.')}, ${ownUrl})`;
   const lists = { libraries: library?.map(url), allow: allow?.map(quote), deny: deny?.map(quote) };
   const options = Object.entries(lists).flatMap(([key, list]) =>
     list === undefined ? [] : [`    ${key}: [${list.join(', ')}],\n`],
@@ -30,7 +33,7 @@ import { ${exportName}${local === exportName ? '' : ` as ${local}`} } from './${
 it('${name} has the states and steps of its TLA+ module', { timeout: 600_000 }, async () => {
   await expect(${local}).toTranscribe(${url(module)}, {
     cfg: ${url(cfg)},
-    source: new URL('${name}', import.meta.url).href,
+    source: new URL('${name}', ${ownUrl}).href,
 ${options.join('')}  });
 });
 `;
