@@ -55,7 +55,7 @@ describe('a wrong formula is reported at its line', () => {
     ['an extra field allowed', ['Paxos/TypeOK', "hasDomain(m, 'type', 'bal')", 'true'], 'TypeOK.ts:10'],
     ['recursion', ['Paxos/Send', 'return including(s.msgs, m);', 'return Send(s, m);'], 'Send.ts:7'],
     ['a wrong label', ['Paxos/Next', "'Phase2a', [b, v]", "'Phase2a', [v, b]"], 'Next.ts:16'],
-    ['a weaker assumption', ['MultiPaxos/constants', 's > 0', 's >= 0'], 'constants.ts:42'],
+    ['a weaker assumption', ['MultiPaxos/constants', 's > 0', 's >= 0'], 'constants.ts:36'],
   ])('%s', async (_, edit, place) => {
     const { differences } = await compareEdited(edit);
     expect(differences.map(({ code }) => `${basename(code.file)}:${code.line}`)).toEqual([place]);
@@ -85,17 +85,13 @@ describe('a wrong table or export is a difference', () => {
     ],
     [
       'the wrong range of an instance',
-      [
-        'ReplicatedLog/specification',
-        "name: 'V', formals: { s: 'Slot' }",
-        "name: 'V', formals: { s: 'Ballot' }",
-      ],
+      ['ReplicatedLog/specification', "V: { formals: { s: 'Slot' }", "V: { formals: { s: 'Ballot' }"],
     ],
     [
       'a weaker abstract specification',
       ['ReplicatedLog/specification', 'withoutProperties(LogByOne)', 'withoutProperties(Log)'],
     ],
-    ['a missing constant', ['Paxos/module', ", 'None']", ']']],
+    ['a missing constant', ['Paxos/module', 'None: scalar', '']],
     ['a missing refinement', ['MultiPaxosLeader/specification', '...MultiPaxos.refinements,', '']],
     [
       'a mapping to an extended module',
@@ -106,8 +102,11 @@ describe('a wrong table or export is a difference', () => {
       ],
     ],
     ['an inherited Init', ['MultiPaxosLeader/specification', '(k) => MultiPaxos.Init(k)', 'function* () {}']],
-    ['changed constants', ['Paxos/constants', 'return k;', 'return { ...k, Value: k.Acceptor };']],
-    ['a missing assumption', ['Paxos/constants', "assumeVoting('Paxos', k);", '']],
+    [
+      'changed constants',
+      ['MultiPaxosLeader/specification', 'return k;', 'return { ...k, Command: k.Acceptor };'],
+    ],
+    ['a missing assumption', ['Paxos/constants', 'assumeVoting(module, k);', '']],
     [
       'another export',
       ['Paxos/index', "{ Phase2b } from './Phase2b.js'", "{ Phase1b as Phase2b } from './Phase1b.js'"],
@@ -176,7 +175,7 @@ describe('JavaScript that only resembles the formula is a difference', () => {
     ['a table that is changed afterwards', ['Paxos/specification', end, `Paxos.Next = Init;\n${end}`]],
     [
       'an assumption under a condition',
-      ['Paxos/constants', "assumeVoting('", "if (k.Value.size > 9) assumeVoting('"],
+      ['Paxos/constants', 'assumeVoting(module', 'if (k.Value.size > 9) assumeVoting(module'],
     ],
     ['an unknown module', ['Paxos/Send', 'import {', "import 'node:fs'; import {"]],
     ['a missing file', ['Paxos/Send', 'import {', "import './none.js'; import {"]],

@@ -1,7 +1,6 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
 import type { Step } from '@synod/spec';
-import { uncheckedSteps as steps } from '@synod/spec/internal';
-import { define } from './module.js';
+import { define, steps } from './module.js';
 import { Phase1a } from './Phase1a.js';
 import { Phase1b } from './Phase1b.js';
 import { Phase2a } from './Phase2a.js';

@@ -1,7 +1,8 @@
 import { parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type Assignment, constants } from '../test/fixtures.js';
-import { NoneAssumption, constants as read } from './constants.js';
+import { NoneAssumption } from './constants.js';
+import { Paxos } from './specification.js';
 
 describe('Paxos rejects invalid constants', () => {
   it.each<[string, Assignment, string]>([
@@ -10,7 +11,7 @@ describe('Paxos rejects invalid constants', () => {
     ['None is a value', { None: 'v1' }, 'NoneAssumption'],
   ])('%s', (_, assignment, assumption) => {
     const k = constants(assignment);
-    expect(() => read(k)).toThrow(
+    expect(() => Paxos.constants(k)).toThrow(
       expect.objectContaining({
         code: 'assumption',
         message: expect.stringContaining(`the constants violate ${assumption} of Paxos`),
@@ -26,7 +27,7 @@ describe('Paxos rejects invalid constants', () => {
     ['Ballot', '{b1}'],
     ['None', '{v1}'],
   ])('%s has the wrong shape: %s', (name, text) => {
-    expect(() => read({ ...constants(), [name]: parseValue(text) })).toThrow(
+    expect(() => Paxos.constants({ ...constants(), [name]: parseValue(text) })).toThrow(
       expect.objectContaining({ code: 'bad-constant' }),
     );
   });
@@ -34,6 +35,6 @@ describe('Paxos rejects invalid constants', () => {
 
 it('Paxos accepts valid constants', () => {
   const k = constants();
-  expect(read(k)).toEqual(k);
+  expect(Paxos.constants(k)).toEqual(k);
   expect(NoneAssumption(k)).toBe(true);
 });

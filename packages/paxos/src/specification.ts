@@ -1,11 +1,10 @@
-import type { Specification } from '@synod/spec';
-import { bodyOf } from '@synod/spec/internal';
+import { type Specification, specification } from '@synod/spec';
 import { type Acceptor, type Ballot, type Value, Voting } from '@synod/voting';
-import { constants } from './constants.js';
+import { assumePaxos } from './constants.js';
 import { InductiveInv, LastVote } from './InductiveInv.js';
 import { Init } from './Init.js';
 import { Inv } from './Inv.js';
-import { declarations } from './module.js';
+import { declarations, define } from './module.js';
 import { Next } from './Next.js';
 import { Phase1a } from './Phase1a.js';
 import { Phase1b } from './Phase1b.js';
@@ -16,19 +15,23 @@ import { TypeOK } from './TypeOK.js';
 import { V, votes } from './votes.js';
 
 /** The Paxos module as an executable specification. It refines Voting: `V == INSTANCE Voting`. */
-export const Paxos: Specification<Constants, State, PaxosVocabulary> = {
+export const Paxos: Specification<Constants, State, PaxosVocabulary> = specification<
+  Constants,
+  State,
+  PaxosVocabulary
+>({
   ...declarations,
-  constants,
+  assumptions: assumePaxos,
   Init,
   Next,
   actions: {
     Phase1a: { formals: { b: 'Ballot' }, next: (_, s, b: Ballot) => Phase1a(s, b) },
-    Phase1b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => bodyOf(Phase1b)(s, a) },
+    Phase1b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => define.bodyOf(Phase1b)(s, a) },
     Phase2a: {
       formals: { b: 'Ballot', v: 'Value' },
       next: (k, s, b: Ballot, v: Value) => Phase2a(k, s, b, v),
     },
-    Phase2b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => bodyOf(Phase2b)(s, a) },
+    Phase2b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => define.bodyOf(Phase2b)(s, a) },
   },
   operators: {
     votes: { formals: {}, value: votes },
@@ -37,6 +40,6 @@ export const Paxos: Specification<Constants, State, PaxosVocabulary> = {
     LastVote: { formals: {}, value: LastVote },
     InductiveInv: { formals: {}, value: InductiveInv },
   },
-  invariants: ['TypeOK', 'Inv'],
-  refinements: [{ name: 'V', above: Voting, constants: (k: Constants) => k, mapping: V }],
-};
+  invariants: { TypeOK, Inv },
+  refinements: { V: { above: Voting, constants: (k: Constants) => k, mapping: V } },
+});

@@ -1,9 +1,8 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
 import type { Value } from '@synod/consensus';
 import { type Step, UNCHANGED } from '@synod/spec';
-import { uncheckedSteps as steps } from '@synod/spec/internal';
 import { at, except, forAll, functionOn, implies, including, set } from '@synod/tla';
-import { define } from './module.js';
+import { define, steps } from './module.js';
 import { ShowsSafeAt } from './safety.js';
 import type { Acceptor, Ballot, Constants, State } from './state.js';
 

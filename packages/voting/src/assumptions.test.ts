@@ -2,7 +2,7 @@ import { parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type Assignment, constants } from '../test/fixtures.js';
 import { BallotAssumption, ballots, QuorumAssumption } from './assumptions.js';
-import { constants as read } from './constants.js';
+import { Voting } from './specification.js';
 
 describe('Voting rejects invalid constants', () => {
   it.each<[string, Assignment, string]>([
@@ -18,7 +18,7 @@ describe('Voting rejects invalid constants', () => {
     ['no ballot 0', { Ballot: '{1}' }, 'BallotAssumption'],
   ])('%s', (_, assignment, assumption) => {
     const k = constants(assignment);
-    expect(() => read(k)).toThrow(
+    expect(() => Voting.constants(k)).toThrow(
       expect.objectContaining({
         code: 'assumption',
         message: expect.stringContaining(`the constants violate ${assumption} of Voting`),
@@ -35,7 +35,7 @@ describe('Voting rejects invalid constants', () => {
     ['Quorum', '{a1, a2}'],
     ['Ballot', '{b1}'],
   ])('%s has the wrong shape: %s', (name, text) => {
-    expect(() => read({ ...constants(), [name]: parseValue(text) })).toThrow(
+    expect(() => Voting.constants({ ...constants(), [name]: parseValue(text) })).toThrow(
       expect.objectContaining({ code: 'bad-constant' }),
     );
   });
@@ -50,7 +50,7 @@ describe('Voting accepts valid constants', () => {
     ['one ballot', { Ballot: '{0}' }],
   ])('%s', (_, assignment) => {
     const k = constants(assignment);
-    expect(read(k)).toEqual(k);
+    expect(Voting.constants(k)).toEqual(k);
   });
 });
 

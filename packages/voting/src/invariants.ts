@@ -1,5 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { hasDomain } from '@synod/spec/internal';
+import { hasDomain } from '@synod/spec';
 import { forAll, implies, isFunctionOn, type TlaSet } from '@synod/tla';
 import { define } from './module.js';
 import { SafeAt } from './safety.js';

@@ -13,10 +13,10 @@ import type {
 export interface Declaration<K, S>
   extends Pick<Specification<K, S>, 'name' | 'nextName' | 'source' | 'typeCorrect'> {
   readonly constants: { readonly [name in keyof K]: Shape };
-  /** The module's ASSUMEs. */
-  readonly assumptions?: { readonly [name: string]: (constants: K) => boolean };
-  /** What to tell a user whose constants violate the assumption of that name. */
-  readonly advice?: { readonly [assumption: string]: (constants: K) => string };
+  /** The module's ASSUMEs, or a function that checks them with `assume`, to give its own advice. */
+  readonly assumptions?:
+    | { readonly [name: string]: (constants: K) => boolean }
+    | ((module: string, constants: K) => void);
   readonly variables: readonly (keyof S & string)[];
   readonly Init: (constants: K) => Iterable<S>;
   readonly Next: (constants: K, state: S) => Iterable<Step<S>>;
@@ -35,14 +35,7 @@ export interface Declaration<K, S>
 export function specification<K, S, V extends Vocabulary = AnyVocabulary>(
   declaration: Declaration<K, S>,
 ): Specification<K, S, V> {
-  const {
-    constants: shapes,
-    assumptions = {},
-    advice,
-    invariants = {},
-    refinements = {},
-    ...rest
-  } = declaration;
+  const { constants: shapes, assumptions = {}, invariants = {}, refinements = {}, ...rest } = declaration;
   const predicates = Object.entries(invariants).map(
     ([name, value]) => [name, { formals: {}, value }] as const,
   );
@@ -52,8 +45,10 @@ export function specification<K, S, V extends Vocabulary = AnyVocabulary>(
     constantNames: Object.keys(shapes),
     constants(assignment: Constants): K {
       const constants = readConstants(rest.name, shapes, assignment) as K;
-      for (const [name, holds] of Object.entries(assumptions))
-        assume(rest.name, name, holds(constants), () => advice?.[name]?.(constants) ?? 'it is FALSE');
+      if (typeof assumptions === 'function') assumptions(rest.name, constants);
+      else
+        for (const [name, holds] of Object.entries(assumptions))
+          assume(rest.name, name, holds(constants), 'it is FALSE');
       return constants;
     },
     actions: rest.actions ?? {},

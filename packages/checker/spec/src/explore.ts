@@ -1,3 +1,4 @@
+import { explainMistake } from './mistakes.js';
 import { GraphBuilder, type StateGraph } from './state-graph.js';
 import type { TransitionSystem } from './transition-system.js';
 
@@ -26,20 +27,24 @@ export interface ExploreOptions {
 export function explore<S>(system: TransitionSystem<S>, options: ExploreOptions = {}): Exploration<S> {
   const builder = new GraphBuilder(system.name, system.variables);
   const states: S[] = [];
-  const intern = (state: S): number => {
-    const id = builder.state(system.decode(state));
-    // Rebuild the state from interned values, so that caches keyed by object identity get hits.
-    if (id === states.length) states.push(system.encode?.(builder.values(id)) ?? state);
-    return id;
+  const intern = (state: S, action: string): number => {
+    try {
+      const id = builder.state(system.decode(state));
+      // Rebuild the state from interned values, so that caches keyed by object identity get hits.
+      if (id === states.length) states.push(system.encode?.(builder.values(id)) ?? state);
+      return id;
+    } catch (error) {
+      throw explainMistake(error, action);
+    }
   };
 
-  for (const state of system.init()) builder.initial(intern(state));
+  for (const state of system.init()) builder.initial(intern(state, 'Init'));
   const limit = options.limit ?? Number.POSITIVE_INFINITY;
   let from = 0;
   for (; from < states.length && states.length <= limit; from++) {
     if ((from & 0xfff) === 0) options.onProgress?.(states.length);
     for (const { action, parameters, state } of system.next(states[from] as S)) {
-      builder.step(from, builder.label(action, parameters), intern(state));
+      builder.step(from, builder.label(action, parameters), intern(state, action));
     }
   }
   return { graph: builder.build(), states, expanded: from };

@@ -6,9 +6,12 @@
 
 export * from './constants.js';
 export { type Declaration, specification } from './declare.js';
+export { type Define, type Definer, definer, type Guard } from './define.js';
 export { type Exploration, type ExploreOptions, explore } from './explore.js';
 export { instantiate } from './instantiate.js';
+export { hasDomain, isSequenceOf } from './operators.js';
 export { depth, type Paths, shortestPaths } from './shortest-paths.js';
+export type { Declarations } from './signature.js';
 export { single } from './single.js';
 export {
   type ActionDefinition,
@@ -19,10 +22,10 @@ export {
   type RefinementDefinition,
   type Specification,
   type Step,
-  steps,
   UNCHANGED,
   type Vocabulary,
   withoutProperties,
 } from './specification.js';
 export { GraphBuilder, type StateGraph } from './state-graph.js';
+export { steps } from './steps.js';
 export * from './transition-system.js';

@@ -1,12 +1,15 @@
 import { equal, InputError, product, TlaSet, type TlaValue } from '@synod/tla';
 import { unchecked } from './call.js';
+import { checkedStates, checkedSteps } from './checked.js';
 import { type Constants } from './constants.js';
+import { explainMistake, stateProblem } from './mistakes.js';
 import {
   type Formals,
   labelKey,
   type OperatorDefinition,
   type RefinementDefinition,
   type Specification,
+  type Step,
   type Vocabulary,
 } from './specification.js';
 import type { Formal, Operator, Refinement, TransitionSystem } from './transition-system.js';
@@ -26,6 +29,8 @@ export function instantiate<K, S>(
 function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K): TransitionSystem<S> {
   const { name, variables, nextName, actions, operators, invariants } = specification;
   const derivesActions = Object.keys(actions).length === 0;
+  const next = (state: S): Iterable<Step<S>> =>
+    checkedSteps(nextName ?? 'Next', () => unchecked(specification.Next(constants, state)), variables);
   return {
     name,
     variables,
@@ -47,8 +52,8 @@ function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K
     refinements: specification.refinements.flatMap((refinement) =>
       bindRefinement(refinement, constants, withDomains(specification, constants, refinement.formals ?? {})),
     ),
-    init: () => specification.Init(constants),
-    next: (state) => unchecked(specification.Next(constants, state)),
+    init: () => checkedStates('Init', () => specification.Init(constants), variables),
+    next,
     typeCorrect: specification.typeCorrect && (() => specification.typeCorrect?.(constants) ?? []),
     decode: (state) => variables.map((variable) => (state as Record<string, TlaValue>)[variable] as TlaValue),
     encode(values) {
@@ -59,12 +64,12 @@ function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K
     },
     perform(state, action, parameters) {
       if (derivesActions)
-        return Array.from(unchecked(specification.Next(constants, state)))
+        return Array.from(next(state))
           .filter((step) => step.action === action && equal(step.parameters, parameters))
           .map((step) => step.state);
       const definition = actions[action];
       if (definition === undefined) throw new InputError('unknown-action', `${name} has no action ${action}`);
-      return definition.next(constants, state, ...parameters);
+      return checkedStates(action, () => definition.next(constants, state, ...parameters), variables);
     },
   };
 }
@@ -75,15 +80,18 @@ function bindOperator<K, S>(
   constants: K,
   formals: readonly Formal[],
 ): readonly Operator<S>[] {
-  if (definition.each !== true) {
-    return [
-      { name, formals, value: (state, parameters) => definition.value(constants, state, ...parameters) },
-    ];
-  }
+  const value: Operator<S>['value'] = (state, parameters) => {
+    try {
+      return definition.value(constants, state, ...parameters);
+    } catch (error) {
+      throw explainMistake(error, name);
+    }
+  };
+  if (definition.each !== true) return [{ name, formals, value }];
   return parameterCombinations(formals).map((parameters) => ({
     name: labelKey(name, parameters),
     formals: [],
-    value: (state) => definition.value(constants, state, ...parameters),
+    value: (state) => value(state, parameters),
   }));
 }
 
@@ -97,7 +105,12 @@ function bindRefinement<K, S>(
   return parameterCombinations(formals).map((parameters) => ({
     name: labelKey(refinement.name, parameters),
     above: abstractSystem,
-    map: (state) => refinement.mapping(constants, state, ...parameters),
+    map(state) {
+      const mapped = refinement.mapping(constants, state, ...parameters);
+      const problem = stateProblem(mapped, abstractSystem.variables, false);
+      if (problem === undefined) return mapped;
+      throw new InputError('transcription', `the refinement mapping ${refinement.name} returns ${problem}`);
+    },
   }));
 }
 

@@ -1,13 +1,11 @@
 /**
- * Internal API: shared by the transcriptions. It can change in any release.
+ * Internal API: for Synod's own packages. It can change in any release.
  *
  * @packageDocumentation
  */
 
-export { bodyOf, uncheckedSteps } from './call.js';
-export { type Definer, definer } from './define.js';
-export { hasDomain, isSequenceOf, sequenceOn, subSeq } from './operators.js';
 export { randomNumbers } from './random.js';
 export { countComponents, createSccFinder } from './scc.js';
 export { labelKey } from './specification.js';
+export { watchingSteps } from './steps.js';
 export { ensureCapacity, IntList, TupleTable } from './tuple-table.js';

@@ -1,6 +1,6 @@
-import { interval, mapping, modelValue, set } from '@synod/tla';
+import { mapping, modelValue, set } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { hasDomain, isSequenceOf, sequenceOn, subSeq } from './operators.js';
+import { hasDomain, isSequenceOf } from './operators.js';
 
 it.each([
   [{ a: 1, b: 2 }, ['b', 'a'], true],
@@ -33,15 +33,4 @@ it.each([
   ['a', 1, false],
 ])('isSequenceOf(%o, %i, positive) is %s', (f, length, expected) => {
   expect(isSequenceOf(f as number[], length, (n) => n > 0)).toBe(expected);
-});
-
-it('sequenceOn keeps numeric order, and needs the domain 1..n', () => {
-  expect(sequenceOn(interval(1, 11), (n) => -n).slice(8)).toEqual([-9, -10, -11]);
-  expect(() => sequenceOn(set([1, 3]), (n) => n)).toThrow('{1, 3} is not the domain of a sequence');
-});
-
-it('subSeq counts from 1, includes both ends, and throws outside the sequence', () => {
-  expect(subSeq(['a', 'b', 'c'], 2, 3)).toEqual(['b', 'c']);
-  expect(subSeq(['a'], 1, 0)).toEqual([]);
-  expect(() => subSeq(['a'], 1, 2)).toThrow('outside the domain');
 });

@@ -1,14 +1,5 @@
-// TLA+ operators that only the transcriptions need. `formula-comparison` takes each to mean what its comment says.
-import {
-  at,
-  EvaluationError,
-  isFunctionOn,
-  range,
-  set,
-  TlaFunction,
-  type TlaSet,
-  type TlaValue,
-} from '@synod/tla';
+// Tests for type invariants. `formula-comparison` takes each to mean what its comment says.
+import { isFunctionOn, range, set, TlaFunction, type TlaValue } from '@synod/tla';
 
 /** `DOMAIN f = {…}`: f is a record with exactly these fields, or a tuple with exactly these positions. */
 export function hasDomain(f: TlaValue, ...domain: readonly (string | number)[]): boolean {
@@ -29,31 +20,4 @@ export function isSequenceOf<T extends TlaValue>(
   const size = f instanceof TlaFunction ? f.domain.length : f.length;
   if (size !== Math.max(0, length)) return false;
   return isFunctionOn(f as unknown as TlaFunction<number, T>, set(range(1, length)), isInRange);
-}
-
-/**
- * `[i \in domain |-> value(i)]`, as an array.
- *
- * @throws EvaluationError unless the domain is 1..n
- */
-export function sequenceOn<I extends number, T extends TlaValue>(
-  domain: TlaSet<I>,
-  value: (position: I) => T,
-): readonly T[] {
-  if (domain.elements.some((position, index) => position !== index + 1))
-    throw new EvaluationError(`${domain.key} is not the domain of a sequence`);
-  return domain.elements.map((position) => value(position));
-}
-
-/**
- * `SubSeq(sequence, first, last)`
- *
- * @throws EvaluationError outside the sequence, as in TLC
- */
-export function subSeq<T extends TlaValue>(
-  sequence: readonly T[],
-  first: number,
-  last: number,
-): readonly T[] {
-  return Array.from(range(first, last), (position) => at(sequence, position));
 }

@@ -1,8 +1,14 @@
 import { EvaluationError } from '@synod/tla';
-import type { Specification } from './specification.js';
+import type { Shape } from './constants.js';
 
 /** The MODULE, CONSTANTS and VARIABLES lines of a module. */
-export type Declarations = Pick<Specification, 'name' | 'constantNames' | 'variables'>;
+export interface Declarations {
+  readonly name: string;
+  readonly constants: { readonly [name: string]: Shape };
+  readonly variables: readonly string[];
+  /** The parameters that must be integers, each with its name in messages: `{ b: 'the ballot b' }`. */
+  readonly integers?: { readonly [parameter: string]: string };
+}
 
 /** A signature such as `Phase2a(k, s, b, v)`, in which `k` is the constants, `s` a state and `b` a ballot. */
 export interface Signature {
@@ -30,13 +36,15 @@ export function findMistake(signature: Signature, args: readonly unknown[]): str
 }
 
 function problemOf(module: Declarations, parameter: string, value: unknown): string | undefined {
-  const { name, constantNames, variables } = module;
+  const { name, constants, variables, integers } = module;
   if (value === undefined) return `${parameter} is missing`;
   const object: Record<string, unknown> = Object(value);
-  const isConstants = constantNames.every((field) => field in object && !Array.isArray(object[field]));
+  const isConstants = Object.keys(constants).every(
+    (field) => field in object && !Array.isArray(object[field]),
+  );
   if (parameter === 'k' && !isConstants) return `k is not the result of ${name}.constants()`;
-  if (parameter === 'b' && typeof value !== 'number' && typeof value !== 'bigint')
-    return 'the ballot b is not a number';
+  if (integers?.[parameter] !== undefined && typeof value !== 'number' && typeof value !== 'bigint')
+    return `${integers[parameter]} is not a number`;
   if (parameter !== 's' || variables.every((variable) => variable in object)) return undefined;
   if (isConstants) return 's is the constants, not a state';
   const isIterable = typeof value === 'object' && Symbol.iterator in object;

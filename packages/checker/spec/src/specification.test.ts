@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { steps, UNCHANGED } from './specification.js';
+import { UNCHANGED } from './specification.js';
+import { steps } from './steps.js';
 
 it('steps() labels each state that an action yields', () => {
   expect([...steps('Go', [1], [{ x: 1 }, { x: 2 }])]).toEqual([

@@ -122,15 +122,6 @@ export interface AnyVocabulary {
   readonly variables: string;
 }
 
-/** Labels the states that an action yields. A transcribed `Next` calls this for each disjunct. */
-export function* steps<S>(
-  action: string,
-  parameters: readonly TlaValue[],
-  states: Iterable<S>,
-): Iterable<Step<S>> {
-  for (const state of states) yield { action, parameters, state };
-}
-
 /**
  * Strips the operators, invariants and refinements from a specification, for use as the abstract specification in a
  * refinement. The stripped properties are checked in that specification's own models.

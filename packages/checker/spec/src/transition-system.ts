@@ -39,6 +39,7 @@ export interface TransitionSystem<S = unknown> {
   readonly variables: readonly string[];
   /** The name of the module's next-state action if it is not `Next`. */
   readonly nextName?: string | undefined;
+  /** Empty if the actions are derived from `next`. */
   readonly actions: readonly Action[];
   readonly operators: readonly Operator<S>[];
   readonly invariants: readonly string[];

@@ -71,6 +71,7 @@ const wholeBehaviours = 'applies to whole behaviours, but only steps are compare
  * @param tlc the export that the model is compared with, if any
  * @param except the properties that the user excluded
  * @param leavesTemporal whether the caller decides the temporal properties
+ * @param waivesTemporal whether they are outside the scope if there is no export
  */
 export function exploredChecklist(
   { modules, root, config, formulas: { ignoredConjuncts } }: OpenedModule,
@@ -79,7 +80,12 @@ export function exploredChecklist(
   {
     except = [],
     leavesTemporal = false,
-  }: { readonly except?: readonly string[]; readonly leavesTemporal?: boolean } = {},
+    waivesTemporal = false,
+  }: {
+    readonly except?: readonly string[];
+    readonly leavesTemporal?: boolean;
+    readonly waivesTemporal?: boolean;
+  } = {},
 ): Checklist {
   const { assumptions, invariants, properties, temporal, statePredicates = [] } = evaluated;
   const checklist = modelChecklist(
@@ -97,7 +103,7 @@ export function exploredChecklist(
     else if (!temporal.includes(check.name)) {
       if (properties.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
     } else if (except.includes(check.name)) checklist.remark(check, 'option', excepted);
-    else if (!leavesTemporal) decideTemporal(checklist, check, tlc);
+    else if (!leavesTemporal) decideTemporal(checklist, check, tlc, waivesTemporal);
   }
   for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
     if (deadlocks?.length === 0) checklist.pass(check, { unit: 'states', count: graph.size });
@@ -160,9 +166,14 @@ function passRefinement(
 
 export const excepted = 'listed in "except"';
 
-function decideTemporal(checklist: Checklist, check: Check, tlc: TlcExport | undefined): void {
-  if (tlc === undefined) checklist.leaveUndecided(check, wholeBehaviours);
-  else if (tlc.verifiedProperties === undefined)
+function decideTemporal(
+  checklist: Checklist,
+  check: Check,
+  tlc: TlcExport | undefined,
+  isWaived: boolean,
+): void {
+  if (tlc === undefined && !isWaived) checklist.leaveUndecided(check, wholeBehaviours);
+  else if (tlc?.verifiedProperties === undefined)
     checklist.remark(check, 'needs-search', `${wholeBehaviours} ("synod check" checks it)`);
   else if (tlc.verifiedProperties.includes(check.name))
     checklist.pass(check, { unit: 'states', count: tlc.graph.size });

@@ -49,6 +49,8 @@ export interface StepDivergence {
   readonly expectedTargets: readonly StateValues[];
   readonly actualTargets: readonly StateValues[];
   readonly compiledTargets?: readonly StateValues[];
+  /** Whether the TypeScript side is an entry of the table `actions`, and not `Next`. */
+  readonly isInTable?: boolean;
   /** The number of transitions of this action, over all shared states, on which the sides differ in this way. */
   readonly count: number;
 }

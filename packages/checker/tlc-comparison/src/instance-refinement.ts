@@ -71,8 +71,8 @@ function compileAll(
   requests: readonly InstanceRequest[],
 ): ModelWithRefinements {
   const models: ModelWithInstance[] = [];
-  for (const [index, { name, next }] of requests.entries()) {
-    const claim = { ...parseAppliedName(name), next, property: `${propertyPrefix}${index}` };
+  for (const [index, { name, next, formulas }] of requests.entries()) {
+    const claim = { ...parseAppliedName(name), next, formulas, property: `${propertyPrefix}${index}` };
     models.push(withInstanceProperty(models.at(-1) ?? options, claim));
   }
   const { modules, root, config } = models.at(-1) ?? options;

@@ -22,7 +22,6 @@ export function createLoader(overlay: Overlay): (path: string) => Exports {
   const entryPoints = [
     [import.meta.resolve('@synod/tla'), libraries.tla],
     [import.meta.resolve('@synod/spec'), libraries.spec],
-    [import.meta.resolve('@synod/spec/internal'), libraries.spec],
   ] as const;
   for (const [url, library] of entryPoints) loaded.set(fileURLToPath(url), (name) => library.get(name));
   return function load(path: string): Exports {

@@ -95,6 +95,11 @@ const tla: Readonly<Record<string, Value>> = {
   range: builtIn(2, (at, low, high) => ({ kind: 'iterator', set: interval(low, high, at) })),
   product: builtIn(1, (at, sets) => ({ kind: 'iterator', set: expectKind('repeated', sets, at).product })),
   isFunctionOn: builtIn(3, (at, f, domain, isInRange) => isFunctionOn(f, toSet(domain, at), isInRange, at)),
+  sequenceOn: builtIn(2, (at, set, f) => {
+    const t = image('function', set, f, at);
+    return { ...t, shape: { kind: 'sequence', of: partOf(t.shape, undefined) } };
+  }),
+  SubSeq: operator('SubSeq', 3),
   TlaSet: opaque('the class TlaSet'),
 };
 
@@ -125,13 +130,47 @@ function definer(at: Origin, _declarations: Value, guards: Value): Value {
     };
     return { ...f, call: checked };
   });
-  return object(Object.entries({ operator: body, mapping: body, action }));
+  return object(Object.entries({ operator: body, mapping: body, action, steps, bodyOf: identity }));
+}
+
+function readConstants(at: Origin, shapes: Value | undefined, given: Value): Value {
+  if (given !== assignment) refuse('constants that are not those of the model', at);
+  const declared = [...expectKind('object', shapes, at).fields];
+  return object(
+    declared.map(([name, type]) => [name, leaf('constant', name, expectKind('shape', type, at).shape)]),
+    at,
+  );
+}
+
+/** Expands a declaration to the table that it stands for. */
+function specification(at: Origin, declaration: Value): Value {
+  const { fields } = expectKind('object', declaration, at);
+  const entries = (field: string) => [...expectKind('object', fields.get(field) ?? object([]), at).fields];
+  const constants = builtIn(1, (where, given) => {
+    const k = readConstants(at, fields.get('constants'), given);
+    if (!fields.has('assumptions')) return k;
+    const assumed = call(fields.get('assumptions'), [literal('the module', at), k], where);
+    return { ...expectKind('assuming', assumed, at), result: k };
+  });
+  const invariants = entries('invariants').map(
+    ([name, value]) => [name, object([['value', value]], at)] as const,
+  );
+  const refinements = entries('refinements').map(([name, value]) => {
+    const entry = expectKind('object', value, at);
+    return object([['name', literal(name, at)], ...entry.fields], entry.at);
+  });
+  const derived: Readonly<Record<string, Value>> = {
+    constantNames: { kind: 'array', items: entries('constants').map(([name]) => literal(name, at)), at },
+    constants,
+    operators: object([...entries('operators'), ...invariants], at),
+    refinements: { kind: 'array', items: refinements, at },
+  };
+  return object([...fields, ...Object.entries(derived)], at);
 }
 
 const spec: Readonly<Record<string, Value>> = {
   steps,
-  uncheckedSteps: steps,
-  bodyOf: identity,
+  specification: builtIn(1, specification),
   withoutProperties: identity,
   definer: builtIn(2, definer),
   UNCHANGED: variadic((at, state, ...names) => {
@@ -158,25 +197,13 @@ const spec: Readonly<Record<string, Value>> = {
   isSequenceOf: builtIn(3, (at, f, length, isInRange) =>
     isFunctionOn(f, interval(literal(1, at), length, at), isInRange, at),
   ),
-  sequenceOn: builtIn(2, (at, set, f) => {
-    const t = image('function', set, f, at);
-    return { ...t, shape: { kind: 'sequence', of: partOf(t.shape, undefined) } };
-  }),
-  subSeq: operator('SubSeq', 3),
   scalar: { kind: 'shape', shape: scalar },
   integer: { kind: 'shape', shape: integer },
   setOf: builtIn(1, (at, element) => ({
     kind: 'shape',
     shape: setOf(expectKind('shape', element, at).shape),
   })),
-  readConstants: builtIn(3, (at, _module, shapes, given) => {
-    if (given !== assignment) refuse('constants that are not those of the model', at);
-    const declared = [...expectKind('object', shapes, at).fields];
-    return object(
-      declared.map(([name, type]) => [name, leaf('constant', name, expectKind('shape', type, at).shape)]),
-      at,
-    );
-  }),
+  readConstants: builtIn(3, (at, _module, shapes, given) => readConstants(at, shapes, given)),
   assume: builtIn(4, (at, _module, _name, condition) => ({
     kind: 'assuming',
     assumptions: [typed('boolean', condition, at)],

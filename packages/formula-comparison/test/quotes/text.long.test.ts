@@ -59,7 +59,7 @@ describe('a mismatch between a TLA+ definition and the comments that quote it', 
     [
       'an assumption',
       { file: paxos, from: 'None \\notin Value', to: 'None \\in Value' },
-      'packages/paxos/src/constants.ts:27: has "None \\notin Value" where specs/Paxos.tla:31 has "None \\in Value"',
+      'packages/paxos/src/constants.ts:14: has "None \\notin Value" where specs/Paxos.tla:31 has "None \\in Value"',
     ],
     [
       'a definition whose counterparts have different names',

@@ -1,5 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { type Constants as Assignment, assume, integer, readConstants, type Shape, scalar, setOf } from '@synod/spec';
+import { assume, integer, type Shape, scalar, setOf } from '@synod/spec';
 import { forAll, range } from '@synod/tla';
 import { assumeVoting, type Constants as VotingConstants } from '@synod/voting';
 import type { Constants } from './state.js';
@@ -14,16 +14,10 @@ export const shapes: { readonly [name in keyof Constants]: Shape } = {
   None: scalar,
 };
 
-/**
- * Reads the constants of MultiPaxos from the assignments of a cfg file.
- *
- * @throws InputError if one is missing or of the wrong shape, or an ASSUME of the module does not hold
- */
-export function constants(assignment: Assignment): Constants {
-  const k = readConstants('MultiPaxos', shapes, assignment) as Constants;
-  assumeSlots('MultiPaxos', k);
-  assume('MultiPaxos', 'NoneAssumption', NoneAssumption(k), 'None must not be in Command; rename one of them');
-  return k;
+/** Checks the assumptions of MultiPaxos about its constants. */
+export function assumeMultiPaxos(module: string, k: Constants): void {
+  assumeSlots(module, k);
+  assume(module, 'NoneAssumption', NoneAssumption(k), 'None must not be in Command; rename one of them');
 }
 
 /** Checks the assumptions of MultiPaxos about quorums, ballots and slots. ReplicatedLog has the same assumptions. */

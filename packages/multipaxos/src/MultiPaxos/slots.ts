@@ -1,6 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { sequenceOn } from '@synod/spec/internal';
-import { filter, forAll, functionOn, map, range, type TlaFunction, type TlaSet } from '@synod/tla';
+import { filter, forAll, functionOn, map, range, sequenceOn, type TlaFunction, type TlaSet } from '@synod/tla';
 import { type Acceptor, chosen, type Vote, type State as VotingState } from '@synod/voting';
 import type { Command, State as LogState } from '../Log/index.js';
 import { ofVoting } from './constants.js';
@@ -35,7 +34,7 @@ export function Ready(k: Constants, state: Voted): TlaSet<Slot> {
 /** The chosen log, which implements the variable `log` of module Log. @spec MultiPaxos!log */
 export function log(k: Constants, state: Voted): readonly Command[] {
   return sequenceOn(Ready(k, state), (s) => {                               // [s \in Ready |->
-    const values = Chosen(k, state, s);
+    const values = Chosen(k, state, s as Slot);
     return k.Command.elements.find((v) => values.has(v)) as Command;        //    CHOOSE v \in Command : v \in Chosen(s)]
   });
 }

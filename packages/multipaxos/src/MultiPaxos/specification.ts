@@ -1,8 +1,8 @@
-import { type Specification, withoutProperties } from '@synod/spec';
+import { type Specification, specification, withoutProperties } from '@synod/spec';
 import { type Acceptor, type Ballot, type Quorum, Voting } from '@synod/voting';
 import { type Command, Log } from '../Log/index.js';
 import { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
-import { constants, ofVoting } from './constants.js';
+import { assumeMultiPaxos, ofVoting, shapes } from './constants.js';
 import {
   AcceptorInv,
   InductiveInv,
@@ -24,11 +24,15 @@ const bs = { b: 'Ballot', s: 'Slot' };
  * The MultiPaxos module as an executable specification. It refines Log and, in each slot, Voting. Only step
  * refinement is checked here, because Voting's operators are checked in Voting's own models.
  */
-export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> = {
+export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> = specification<
+  Constants,
+  State,
+  MultiPaxosVocabulary
+>({
   name: 'MultiPaxos',
-  constantNames: ['Command', 'Acceptor', 'Quorum', 'Ballot', 'Slot', 'None'],
+  constants: shapes,
   variables: ['maxBal', 'accepted', 'msgs'],
-  constants,
+  assumptions: assumeMultiPaxos,
   Init,
   Next,
   actions: {
@@ -82,14 +86,13 @@ export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> =
     Phase2bInv: { formals: {}, value: Phase2bInv },
     InductiveInv: { formals: {}, value: InductiveInv },
   },
-  invariants: ['TypeOK', 'Inv'],
-  refinements: [
-    { name: 'V', formals: { s: 'Slot' }, above: withoutProperties(Voting), constants: ofVoting, mapping: V },
-    {
-      name: 'L',
+  invariants: { TypeOK, Inv },
+  refinements: {
+    V: { formals: { s: 'Slot' }, above: withoutProperties(Voting), constants: ofVoting, mapping: V },
+    L: {
       above: withoutProperties(Log),
       constants: (k: Constants) => ({ Command: k.Command, MaxLen: LastSlot(k) }),
       mapping: L,
     },
-  ],
-};
+  },
+});

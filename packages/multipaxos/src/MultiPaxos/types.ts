@@ -1,5 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { hasDomain } from '@synod/spec/internal';
+import { hasDomain } from '@synod/spec';
 import { equal, forAll, isFunctionOn } from '@synod/tla';
 import type { Constants, Message, Predicate, Vote } from './state.js';
 

@@ -1,7 +1,6 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
 import { UNCHANGED } from '@synod/spec';
-import { subSeq } from '@synod/spec/internal';
-import { at, except, functionOn, type TlaFunction } from '@synod/tla';
+import { at, except, functionOn, SubSeq, type TlaFunction } from '@synod/tla';
 import type { Acceptor } from '@synod/voting';
 import { Chosen, type Command, NoVote, Send, type Slot, type Vote } from '../MultiPaxos/index.js';
 import type { Constants, State } from './state.js';
@@ -30,7 +29,7 @@ export function* Snapshot(k: Constants, state: State, a: Acceptor, s: Slot): Ite
     accepted: except(state.accepted, a,                                     // /\ accepted' = [accepted EXCEPT ![a] =
       Forget(k, at(state.accepted, a), s)),                                 //       Forget(accepted[a], s)]
     msgs: Send(state, { type: 'snapshot',                                   // /\ Send([type |-> "snapshot",
-      log: subSeq(at(state.done, a), 1, s) }),                              //          log |-> SubSeq(done[a], 1, s)])
+      log: SubSeq(at(state.done, a), 1, s) }),                              //          log |-> SubSeq(done[a], 1, s)])
     ...UNCHANGED(state, 'maxBal', 'done'),                                  // /\ UNCHANGED <<maxBal, done>>
   };
 }

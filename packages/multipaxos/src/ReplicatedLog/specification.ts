@@ -1,4 +1,4 @@
-import { type Specification, withoutProperties } from '@synod/spec';
+import { type Specification, scalar, specification, withoutProperties } from '@synod/spec';
 import { type Acceptor, type Ballot, type Quorum, Voting } from '@synod/voting';
 import { Log, LogByOne } from '../Log/index.js';
 import {
@@ -15,11 +15,12 @@ import {
   OneCommandPerBallot,
   ofVoting,
   type Slot,
+  shapes,
   V,
   VotesIn,
 } from '../MultiPaxos/index.js';
 import { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
-import { constants } from './constants.js';
+import { assumeReplicatedLog } from './constants.js';
 import { Execute, Install, Snapshot } from './execution.js';
 import { ExecutedChosen, ForgottenChosen, ForgottenExecuted, Inv, VotesKept } from './invariants.js';
 import { Allows, Forgotten, Gap } from './leader.js';
@@ -36,11 +37,15 @@ const logConstants = (k: Constants): object => ({ Command: k.Command, MaxLen: La
  * The ReplicatedLog module as an executable specification. It refines Voting in each slot, Log (through both the chosen
  * log and the executed log), and MultiPaxos.
  */
-export const ReplicatedLog: Specification<Constants, State, ReplicatedLogVocabulary> = {
+export const ReplicatedLog: Specification<Constants, State, ReplicatedLogVocabulary> = specification<
+  Constants,
+  State,
+  ReplicatedLogVocabulary
+>({
   name: 'ReplicatedLog',
-  constantNames: ['Command', 'Noop', 'Acceptor', 'Quorum', 'Ballot', 'Slot', 'None'],
+  constants: { ...shapes, Noop: scalar },
   variables: ['maxBal', 'accepted', 'done', 'base', 'msgs'],
-  constants,
+  assumptions: assumeReplicatedLog,
   Init,
   Next,
   actions: {
@@ -95,11 +100,11 @@ export const ReplicatedLog: Specification<Constants, State, ReplicatedLogVocabul
     VotesKept: { formals: {}, value: VotesKept },
     Inv: { formals: {}, value: Inv },
   },
-  invariants: ['TypeOK', 'Inv'],
-  refinements: [
-    { name: 'V', formals: { s: 'Slot' }, above: withoutProperties(Voting), constants: ofVoting, mapping: V },
-    { name: 'L', above: withoutProperties(Log), constants: logConstants, mapping: L },
-    { name: 'E', above: withoutProperties(LogByOne), constants: logConstants, mapping: E },
-    { name: 'M', above: withoutProperties(MultiPaxos), constants: (k: Constants) => k, mapping: M },
-  ],
-};
+  invariants: { TypeOK, Inv },
+  refinements: {
+    V: { formals: { s: 'Slot' }, above: withoutProperties(Voting), constants: ofVoting, mapping: V },
+    L: { above: withoutProperties(Log), constants: logConstants, mapping: L },
+    E: { above: withoutProperties(LogByOne), constants: logConstants, mapping: E },
+    M: { above: withoutProperties(MultiPaxos), constants: (k: Constants) => k, mapping: M },
+  },
+});

@@ -1,5 +1,5 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
-import { hasDomain, isSequenceOf } from '@synod/spec/internal';
+import { hasDomain, isSequenceOf } from '@synod/spec';
 import { exists, forAll, including, isFunctionOn } from '@synod/tla';
 import { type Command, isVote } from '../MultiPaxos/index.js';
 import type { Constants, Message, Predicate } from './state.js';

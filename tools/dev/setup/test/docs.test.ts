@@ -110,7 +110,11 @@ it('docs/internals/replication.md refers to and quotes only code that exists', (
 it('the README quotes a whole action and its transcription', () => {
   const [, tla, typeScript] = /^```tla\n(.*?)^```.*?^```ts\n(.*?)^```/ms.exec(read('README.md')) ?? [];
   expect(read('specs/Paxos.tla')).toContain(`\n${tla}\n`);
-  expect(read('packages/paxos/src/Phase2b.ts').replaceAll(/ +\/\/ .*/g, '')).toContain(`\n${typeScript}`);
+  // The package wraps the generator in `define.action`, which a transcription does not need.
+  const plain = read('packages/paxos/src/Phase2b.ts')
+    .replaceAll(/ +\/\/ .*/g, '')
+    .replace(/const (\w+) = define\.action\('.*?', function\* (.*^\})\);/ms, 'function* $1$2');
+  expect(plain).toContain(`\n${typeScript}`);
 });
 
 it('CONTRIBUTING.md points at definitions that exist', () => {

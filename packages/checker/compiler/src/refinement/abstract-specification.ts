@@ -16,22 +16,24 @@ interface Wanted {
   readonly instance: string;
   readonly formula: string | undefined;
   readonly next: string | undefined;
+  readonly preferred: readonly string[];
 }
 
 /**
- * Finds the specification of a module: the wanted formula, or else `Spec`, or else `Init` with `Next`, or else the
+ * Finds the specification of a module: the wanted or a preferred formula, or else `Spec`, or else `Init` with `Next`, or else the
  * specification to which all others only add conjuncts, such as fairness.
  *
  * @throws InputError `refinement` if there is none
  */
 export function abstractSpecification(
   scope: Scope,
-  { module, instance, formula, next }: Wanted,
+  { module, instance, formula, next, preferred }: Wanted,
 ): Candidate | { readonly formula?: undefined; readonly init: string; readonly next: string } {
   const candidates = [...scope.names.keys()]
     .flatMap((name) => asCandidate(name, scope) ?? [])
     .filter((candidate) => next === undefined || candidate.next === next);
-  const named = candidates.find((candidate) => candidate.formula === (formula ?? 'Spec'));
+  const names = formula === undefined ? [...preferred, 'Spec'] : [formula];
+  const [named] = names.flatMap((name) => candidates.filter((candidate) => candidate.formula === name));
   if (named !== undefined) return named;
   const form = `Init /\\ [][${next ?? 'Next'}]_vars`;
   if (formula !== undefined) throw new InputError('refinement', `${instance} does not have the form ${form}`);

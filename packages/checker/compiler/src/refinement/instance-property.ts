@@ -29,6 +29,8 @@ interface Claim {
   /** The arguments of all instances in `name`. */
   readonly boundArguments: readonly TlaValue[];
   readonly next?: string | undefined;
+  /** The specifications to prefer to `Spec`. */
+  readonly formulas?: readonly string[] | undefined;
 }
 
 /** A model with one more property. */
@@ -57,6 +59,7 @@ export function withInstanceProperty({ modules, root, config }: Model, claim: Cl
     instance: claim.name,
     formula,
     next: claim.next,
+    preferred: claim.formulas ?? [],
   });
   const rootModule = modules.get(root) as Module;
   const span = spanAfter(rootModule, claim.name);

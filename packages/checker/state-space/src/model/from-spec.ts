@@ -23,6 +23,7 @@ import {
 import { engineAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
+import { deriveActions } from './derived-actions.js';
 import { type Enumerated, explorationOf } from './enumeration.js';
 import type { Model } from './model.js';
 import {
@@ -265,6 +266,9 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
   const { limit = 1_000_000 } = options;
   const system = instantiate(specification, constants);
   const name = `${system.name} in TypeScript`;
+  const derived = system.actions.length === 0 ? once(() => deriveActions(system)) : undefined;
+  const withDerived = (space: StateSpace): StateSpace =>
+    derived ? { ...space, actions: new Map([...space.actions, ...derived().signatures]) } : space;
   const enumerate = (maxStates: number): Enumerated | undefined => {
     const { graph, states, expanded } = explore(system, { limit: maxStates });
     if (expanded < states.length) return undefined;
@@ -280,14 +284,14 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
       invariants: systemInvariants(system, stateAt),
       operators: new Map(operators),
     });
-    return { graph, space };
+    return { graph, space: withDerived(space) };
   };
   const exploration = explorationOf({
     name,
     limit,
     enumerate,
-    onDemand: () => modelSpace(system),
-    actions: () => system.actions.map((action) => action.name),
+    onDemand: () => withDerived(modelSpace(system)),
+    actions: () => (derived ? [...derived().signatures.keys()] : system.actions.map(({ name }) => name)),
     largestNumber: () => largestNumberIn(Object.values(constants).map(key).join(' ')),
   });
   return {
@@ -298,7 +302,11 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
         name: system.name,
         variables: system.variables,
         checks: systemChecks(system),
-        nextLabels: (graph) => labelsOfActions(system.actions, graph),
+        nextLabels: (graph) =>
+          labelsOfActions(system.actions, {
+            ...graph,
+            labels: [...graph.labels, ...(derived?.().labels ?? [])],
+          }),
       },
       exploration.space,
     ),

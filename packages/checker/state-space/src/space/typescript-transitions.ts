@@ -3,6 +3,7 @@ import type { Action, Label, TransitionSystem } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import { product, type TlaValue } from '@synod/tla';
 import { matches, type Pattern, traceKey } from './pattern.js';
+import { matchesQuery } from './query.js';
 import type { SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
 /** If a sample of the transitions is enough, each action stops after this many argument tuples or transitions. */
@@ -35,9 +36,11 @@ export function transitionsOf<S>(
     };
     const isSample = isSampled(query);
     let leftOut = false;
-    if (query.action === undefined && !isSample)
-      for (const step of system.next(from)) add(step.action, step.parameters, step.state);
-    else {
+    if (actions.size === 0 || (query.action === undefined && !isSample)) {
+      for (const step of system.next(from))
+        if (query.action === undefined || matchesQuery(step, query))
+          add(step.action, step.parameters, step.state);
+    } else {
       for (const action of actionsOf(query)) {
         const maxSteps = steps.size + maxSampledSteps;
         let tuples = 0;

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { type Profiler, Session } from 'node:inspector';
 import { parentPort, workerData } from 'node:worker_threads';
 import { instantiate, type Specification, type TransitionSystem } from '@synod/spec';
-import { InputError, key, parseValue, type TlaValue } from '@synod/tla';
+import { watchingSteps } from '@synod/spec/internal';
+import { equal, InputError, key, parseValue, type TlaValue } from '@synod/tla';
 import { importCode } from '../transcription/import-code.js';
 import type { FunctionCounts, GuardTask } from './failing-guard.js';
 
@@ -30,7 +31,11 @@ async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]
   const parameters = task.parameters.map((text) => parseValue(text));
   const state = replay(system, task.behaviour);
   takeCoverage();
-  for (const _ of system.perform(state, task.action, parameters));
+  // An action that is derived from Next would otherwise run with all other parameters too.
+  watchingSteps(
+    (action, others) => action === task.action && equal(others, parameters),
+    () => Array.from(system.perform(state, task.action, parameters)),
+  );
   return takeCoverage().flatMap(({ url, functions }) =>
     functions
       .filter((counts) => counts.isBlockCoverage && nameOf(counts, url) === task.action)

@@ -67,6 +67,8 @@ export interface InstanceRequest {
   readonly name: string;
   /** The name of the abstract next-state relation. Default: that of the instance's specification. */
   readonly next?: string | undefined;
+  /** The definitions of the instance that the cfg file's properties use. A specification among them is preferred. */
+  readonly formulas?: readonly string[];
   /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
   /** Waive the check if the instance does not exist or cannot be evaluated. */

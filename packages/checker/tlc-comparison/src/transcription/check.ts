@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Checklist, type Conclusion, concludeRun } from '@synod/checklist/internal';
+import { type Checklist, concludeRun } from '@synod/checklist/internal';
 import type { EngineOperator } from '@synod/compiler';
 import { syntaxWarnings, withSearchEngine } from '@synod/compiler/internal';
 import type { Specification, StateGraph, TransitionSystem, Vocabulary } from '@synod/spec';
@@ -24,6 +24,7 @@ import { signatures } from '../operators/evaluate-typescript.js';
 import { exploreCompiled } from '../sides/compiled.js';
 import type { CompiledResult, TypeScriptResult } from '../sides/result.js';
 import { exploreTypeScript } from '../sides/typescript.js';
+import { tableDivergences } from './action-table.js';
 import {
   type CommonOperators,
   commonOperators,
@@ -40,7 +41,7 @@ import {
   type TranscriptionReport,
   transcriptionOptionKinds,
 } from './report.js';
-import { concludeThrown } from './thrown.js';
+import { concludeThrown, concludeWrongStep, type Outcome } from './thrown.js';
 
 /**
  * Checks that a TypeScript specification is equivalent to its TLA+ module on a bounded model. The module is compiled
@@ -67,13 +68,8 @@ interface BundledOptions {
   readonly sample?: StateGraph | undefined;
   /** Whether an error in the TypeScript code is a divergence from `tlc`, instead of an error of the check. */
   readonly failsOnError?: boolean;
-}
-
-interface Outcome {
-  readonly report: TranscriptionReport;
-  readonly conclusion: Conclusion;
-  /** What ended the comparison early. */
-  readonly error?: SynodError;
+  /** Whether the table of actions is compared as formulas, so that it need not be explored. */
+  readonly trustsActions?: boolean;
 }
 
 /** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
@@ -130,10 +126,12 @@ async function compare(
   if ('report' in transcribed) return transcribed;
   onProgress?.('comparing');
   const {
-    divergences,
+    divergences: found,
     conforms: _,
     ...compared
   } = compareResults(system, expected, transcribed, tlc && compiled);
+  const skipsTable = found.length > 0 || options.trustsActions === true;
+  const divergences = skipsTable ? found : tableDivergences(sides, expected.graph);
   const failsOnDeadlock = tlc !== undefined || asksForDeadlock(sides.spec.config);
   const deadlocks = failsOnDeadlock ? (compiled.deadlocks ?? []) : [];
   const violations = tlc === undefined ? [...compiled.broken, ...deadlocks] : deadlocks;
@@ -142,7 +140,8 @@ async function compare(
     graph === undefined
       ? undefined
       : compareWithTlc((await openSpecification({ graph, spec: file, cfg, libraries })).graph(), compiled);
-  const checklist = exploredChecklist(sides.spec, compiled, tlc, { except });
+  const isDeclared = specification.isDeclared === true;
+  const checklist = exploredChecklist(sides.spec, compiled, tlc, { except, waivesTemporal: isDeclared });
   const all = [...divergences, ...(withTlc?.divergences ?? [])];
   decideComparison(
     checklist,
@@ -153,7 +152,7 @@ async function compare(
   if (compared.steps === 0 && !sides.startsAnywhere)
     checklist.remark(graphComparison, 'no-steps', 'the model has no transitions');
   for (const name of exported?.missing ?? []) checklist.remark({ kind: 'operator', name }, 'not-in-module');
-  const omissions = common === undefined ? [] : listOmissions(sides, common, except);
+  const omissions = common === undefined ? [] : listOmissions(sides, common, except, isDeclared);
   decideOmissions(checklist, omissions, except);
   return {
     compared,
@@ -211,7 +210,7 @@ async function exploreCached(
 }
 
 function exploreModule(
-  { engine, constants, instances }: ComparisonSides,
+  { engine, constants, instances, parsed }: ComparisonSides,
   common: CommonOperators<unknown> | undefined,
   system: TransitionSystem,
   { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
@@ -235,8 +234,14 @@ function exploreModule(
       limit,
     });
   });
-  if (result.expanded < result.graph.size) throw stateLimitError(file, limit);
-  return result;
+  if (result.expanded >= result.graph.size) return result;
+  const dropped = Object.entries(parsed.reductions).flatMap(([keyword, name]) =>
+    name ? [`${keyword} ${name}`] : [],
+  );
+  throw stateLimitError(
+    dropped.length === 0 ? file : `${file}, compared without ${dropped.join(' and ')},`,
+    limit,
+  );
 }
 
 /** Explores the TypeScript specification, and attributes any error to it. */
@@ -251,6 +256,8 @@ function exploreCode(
   } catch (error) {
     if (failsOnError === true) return concludeThrown(error, system, expected);
     if (!(error instanceof SynodError)) throw error;
+    const outcome = concludeWrongStep(error, system, expected);
+    if (outcome !== undefined) return outcome;
     const message = `cannot evaluate the TypeScript specification: ${error.message}`;
     throw new InputError('transcription', message, {}, { cause: error });
   }
@@ -284,6 +291,7 @@ function listOmissions(
   { parsed, system }: ComparisonSides,
   { missing }: Pick<CommonOperators<unknown>, 'missing'>,
   except: readonly string[],
+  isDeclared: boolean,
 ): readonly Omission[] {
   const operators = signatures(system).map(({ name }) => name);
   const actions = new Set(parsed.lowered.actions.map(({ name }) => name));
@@ -292,7 +300,7 @@ function listOmissions(
     ...[...missing, ...operators.filter((name) => except.includes(name))].map(
       (name): Omission => ({ kind: 'operator', name, reason }),
     ),
-    ...notTranscribed(parsed, system),
+    ...notTranscribed(parsed, system, isDeclared),
     ...system.invariants
       .filter((name) => !operators.includes(name))
       .map(

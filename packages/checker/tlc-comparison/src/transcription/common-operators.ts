@@ -1,6 +1,6 @@
 import type { Check } from '@synod/checklist/internal';
-import type { Definition, EngineOperator, Expression, Lowered, Modules } from '@synod/compiler';
-import { type OperatorRequest, subexpressions } from '@synod/compiler/internal';
+import type { EngineOperator, Expression, Lowered } from '@synod/compiler';
+import type { OperatorRequest } from '@synod/compiler/internal';
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import {
   extendedModules,
@@ -10,7 +10,8 @@ import {
 } from '@synod/state-space/internal';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { signatures } from '../operators/evaluate-typescript.js';
-import { refinementInstances } from './mapping-operators.js';
+import { definitionsOf, unitsOf, usedBy } from './definitions.js';
+import { refinementInstances, withMappings } from './mapping-operators.js';
 import type { ParsedModule } from './open-sides.js';
 
 /** A definition that cannot be compared, because only the module or only the TypeScript code has it. */
@@ -176,10 +177,13 @@ function assertBoolean(name: string, value: TlaValue): TlaValue {
 /**
  * Lists the parts of a module that the TypeScript code lacks: derived operators, and refinement mappings (named instances).
  * An operator that is used by Init, Next or a compared operator is not listed, because it is compared indirectly.
+ *
+ * @param isDeclared whether the code is a `specification()`, which need not have more than its model uses
  */
 export function notTranscribed(
-  { modules, root, config, lowered }: ParsedModule,
+  { modules, root, config, reductions, lowered }: ParsedModule,
   system: TransitionSystem,
+  isDeclared: boolean,
 ): readonly Omission[] {
   const definitions = definitionsOf(modules, root);
   // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
@@ -189,16 +193,20 @@ export function notTranscribed(
   });
   const { specification, init = 'Init', next = 'Next', constraints, actionConstraints } = config;
   const roots = specification === undefined ? [init, next] : [specification];
-  const used = usedBy([...roots, ...constraints, ...actionConstraints, ...transcribed], definitions);
+  const ofModel = [
+    ...[constraints, actionConstraints, Object.values(reductions)].flat().flatMap((name) => name ?? []),
+    ...config.substitutions.flatMap(({ constant, operator }) => [constant, operator]),
+    ...unitsOf(modules, root).flatMap((unit) => (unit.type === 'assume' ? [unit.body] : [])),
+  ];
+  const used = usedBy([...roots, ...ofModel, ...transcribed], definitionsOf(withMappings(modules), root));
   const omissions: Omission[] = [];
-  for (const [name, definition] of definitions) {
-    if (used.has(name) || name === 'Init' || !lowered.operators.has(name)) continue;
-    if (variablesOf(lowered, name).length === 0 || isTupleOfVariables(definition.body, lowered)) continue;
-    omissions.push({
-      kind: 'operator',
-      name,
-      reason: 'defined in the module, but not in the TypeScript code',
-    });
+  for (const [name, { parameters, body }] of definitions) {
+    if (used.has(name) || name === 'Init' || isTupleOfVariables(body, lowered)) continue;
+    const isStateFunction = lowered.operators.has(name) && variablesOf(lowered, name).length > 0;
+    // The others with parameters can be given a state as an argument, but the code cannot always list their arguments.
+    if (!isStateFunction && parameters.length === 0 && !config.invariants.includes(name)) continue;
+    const reason = 'defined in the module, but not in the TypeScript code';
+    omissions.push({ kind: 'operator', name, reason, isWaived: isDeclared || !isStateFunction });
   }
   const refinements = new Set(system.refinements.map(({ name }) => parseAppliedName(name).name));
   const instances = extendedModules(modules, root).flatMap((name) => {
@@ -209,32 +217,10 @@ export function notTranscribed(
     if (refinements.has(name)) continue;
     const reason = 'the TypeScript code has no refinement mapping with that name';
     // A parameterized instance is often a component, such as a channel, and not a specification that is refined.
-    const isWaived = parameters.length > 0;
+    const isWaived = isDeclared || parameters.length > 0;
     omissions.push({ kind: 'refinement', name, subject: `instance ${name} of ${module}`, reason, isWaived });
   }
   return omissions;
-}
-
-function definitionsOf(modules: Modules, root: string): ReadonlyMap<string, Definition> {
-  const units = extendedModules(modules, root).flatMap((name) => modules.get(name)?.units ?? []);
-  return new Map(units.flatMap((unit) => (unit.type === 'definition' ? [[unit.name, unit] as const] : [])));
-}
-
-/** The named definitions and their transitive dependencies. */
-function usedBy(names: readonly string[], definitions: ReadonlyMap<string, Definition>): ReadonlySet<string> {
-  const used = new Set<string>();
-  const use = (name: string): void => {
-    const definition = definitions.get(name);
-    if (definition === undefined || used.has(name)) return;
-    used.add(name);
-    visit(definition.body);
-  };
-  const visit = (expression: Expression): void => {
-    if (expression.type === 'apply' && expression.path.length === 0) use(expression.name);
-    for (const part of subexpressions(expression)) visit(part);
-  };
-  names.forEach(use);
-  return used;
 }
 
 /** A definition such as `vars == <<owner, waiting>>` has nothing to compare. */

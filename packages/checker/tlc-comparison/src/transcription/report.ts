@@ -21,6 +21,7 @@ import {
 } from '../explain/format.js';
 import type { CompiledResult } from '../sides/result.js';
 import type { TlcExport } from '../sides/tlc-export.js';
+import { arrayHint } from './array-hint.js';
 import type { Omission } from './common-operators.js';
 
 /** The raw result of comparing a TLA+ module with its transcription (its line-by-line translation to TypeScript). */
@@ -39,6 +40,8 @@ const names: SideNames = {
   compiled: ['the module', 'TLA+:      '],
   actual: ['the TypeScript code', 'TypeScript:'],
 };
+
+const tableNames: SideNames = { ...names, actual: ['the table "actions"', 'actions:   '] };
 
 /**
  * @param name the name of the TypeScript specification
@@ -82,22 +85,26 @@ export function reportedVerdict({ verdict }: Conclusion): TranscriptionReport['v
 }
 
 /** The first difference in full, and the titles of the others. */
-function differenceLines(
+export function differenceLines(
   name: string,
   file: string,
-  [first, ...rest]: readonly ExplainedDivergence[],
-  { compared, tlc }: ComparisonResult,
+  differences: readonly ExplainedDivergence[],
+  { compared, tlc }: Partial<ComparisonResult> = {},
 ): readonly string[] {
+  const [first, ...rest] = differences;
   if (first === undefined) return [`${name} in TypeScript does not conform to ${file}`];
   // A three-way comparison uses the same side names as `synod check`.
-  const twoSideNames = compared.sides.length === 3 ? undefined : names;
-  const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
-    tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
+  const twoSideNames = compared?.sides.length === 3 ? undefined : names;
+  const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined => {
+    if (divergence.type === 'step' && divergence.isInTable === true) return tableNames;
+    return tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
+  };
   const otherTitles = rest.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
   const subject =
     sides(first) === tlcSideNames ? 'the TLC export differs from' : `${name} in TypeScript differs from`;
   return [
     `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
+    ...arrayHint(differences.map(({ divergence }) => divergence)),
     ...(otherTitles.length === 0 ? [] : ['', 'other differences:', ...otherTitles]),
   ];
 }
