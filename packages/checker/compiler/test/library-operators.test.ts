@@ -51,8 +51,16 @@ function drawOperands() {
   const sequence = (): Value => (below(8) > 0 ? some(element) : pick([string, drawType(1)])());
   const anyFunction = (): Value => t.mapping(some(() => [element(), integer()] as const));
   const drawn = {
-    ...{ S: t.set(some(element)), T: t.set(some(element)), N: t.set(some(integer)), x: element() },
-    ...{ f: anyFunction(), g: anyFunction(), s: sequence(), r: sequence(), m: integer(), n: integer() },
+    S: t.set(some(element)),
+    T: t.set(some(element)),
+    N: t.set(some(integer)),
+    x: element(),
+    f: anyFunction(),
+    g: anyFunction(),
+    s: sequence(),
+    r: sequence(),
+    m: integer(),
+    n: integer(),
   };
   return Object.fromEntries(
     Object.entries(drawn).map(([name, value]) => [name, disguise(value)]),
@@ -233,7 +241,7 @@ test.each(cases.map((entry, index) => ({ ...entry, index })))('$text', ({ text, 
     )
       continue;
     expect(actual.key, `${t.key(operands)}: ${expected.message ?? actual.message}`).toBe(expected.key);
-    if (text in arrays && typeof actual.value === 'object') expect(actual.value).toBeInstanceOf(Array);
+    expect(text in arrays && typeof actual.value === 'object' && !t.isTuple(actual.value)).toBe(false);
     compared++;
   }
   expect(compared).toBeGreaterThan(0);

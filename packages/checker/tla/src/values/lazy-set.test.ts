@@ -61,12 +61,12 @@ test('sequences refuse a domain that no array has', () => {
 });
 
 test('recursive, lazy and once evaluate on demand, and once', () => {
-  const step = vi.fn((n: number, f: tla.TlaFunction<number, number>) =>
+  const step = vi.fn<(n: number, f: tla.TlaFunction<number, number>) => number>((n, f) =>
     n < 2 ? n : at(f, n - 1) + at(f, n - 2),
   );
   expect(at(tla.recursive(Nat, step), 20)).toBe(6765);
   expect(step).toHaveBeenCalledTimes(21);
-  const evaluate = vi.fn((..._: [] | [object]) => undefined);
+  const evaluate = vi.fn<(...k: [] | [object]) => void>();
   const [local, constant, k] = [tla.lazy(evaluate), tla.once(evaluate), {}];
   expect(evaluate).not.toHaveBeenCalled();
   for (const call of [local, constant, () => constant(k), () => constant({})]) for (const _ of [1, 2]) call();
