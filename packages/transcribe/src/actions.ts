@@ -107,6 +107,7 @@ export class Actions {
     ].toSorted((a, b) => a - b);
     const assignsAll = (step: Plan, count: number): boolean => {
       if (step.step === 'incomplete') return step.variables.length === 0;
+      if (step.step === 'between' && step.part === 'second') return assignsAll(step.next, 0);
       if (step.step === 'successor') return count === assigns.length;
       return subplans(step).every((next) => assignsAll(next, count + Number(step.step === 'assign')));
     };

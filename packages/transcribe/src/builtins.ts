@@ -103,6 +103,14 @@ const arithmetic =
     precedence: own,
   });
 
+const bitwise =
+  (sign: string): Writer =>
+  (scope, first, second) => ({
+    text: [first, second].map((side) => operand(writeNumber(side, scope), precedence.call)).join(` ${sign} `),
+    type: types.number,
+    precedence: precedence.conditional,
+  });
+
 const order =
   (...signs: [string, string]): Writer =>
   (scope, first, second) =>
@@ -241,6 +249,8 @@ export const builtins: ReadonlyMap<string, Writer> = new Map<string, Writer>(
       type: number,
       precedence: precedence.sum,
     }),
+    '&': bitwise('&'),
+    shiftR: bitwise('>>'),
     '\\div': helper('div', numbers, () => number),
     '%': helper('mod', numbers, () => number),
     '^': helper('power', numbers, () => number),

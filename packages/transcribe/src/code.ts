@@ -3,7 +3,7 @@ import type { FormulaDefinition as Definition, Formula, Local, Span } from '@syn
 import { type ParametricModule, parsedRange, placeOf } from '@synod/compiler/internal';
 import { InputError } from '@synod/tla';
 import { lineMark, softBreak, withoutMarks } from './layout.js';
-import { freeName } from './names.js';
+import { access, freeName } from './names.js';
 import type { Member, Type } from './types.js';
 import * as types from './types.js';
 
@@ -86,6 +86,14 @@ export const refusal = (what: string, span: Span): InputError =>
   new InputError('tla-unsupported', `cannot transcribe ${what}`, placeOf(span));
 
 export const write = (formula: Formula, scope: Scope): Code => scope.file.write(formula, scope);
+
+export const stateNamed = (name: string, file: FileContext): StateAccess => ({
+  read: (variable) => ({
+    text: name + access(file.module.variables[variable] as string),
+    type: file.flow(file.module, variable),
+  }),
+  whole: () => name,
+});
 
 /** Takes a name for the rest of a scope. */
 export function declare<S extends Scope>(scope: S, wanted: string): readonly [string, S] {

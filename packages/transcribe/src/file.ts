@@ -9,7 +9,7 @@ import {
 import { InputError, isTuple, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { Actions } from './actions.js';
 import { builtins } from './builtins.js';
-import { list, refusal, writeSet, writeValue } from './code.js';
+import { type Input, list, type Role, refusal, writeSet, writeValue } from './code.js';
 import { layOut, withoutMarks } from './layout.js';
 import { importedTypes, imports, orderedOperators, property, quoted } from './names.js';
 import { objectType, TypeNames } from './type-names.js';
@@ -41,6 +41,8 @@ export function writeFiles(request: FileRequest): readonly WrittenFile[] {
     throw refusal(`${module.name}, because its model has no variables or no behaviours`, init.span);
   const actions = new Actions(module, next);
   const writer = new Writer(module, actions);
+  const roots = { initial: definitionOf(init, 'Init', module), action: definitionOf(next, 'Next', module) };
+  for (const role of ['initial', 'action'] as const) actions.addRoot(roots[role], role);
   const exportName = writer.takeName(module.name);
   addConstants(writer, given);
   const invariants = conditions(module.invariants, ['k', 's'], writer, request.notes);
@@ -48,19 +50,8 @@ export function writeFiles(request: FileRequest): readonly WrittenFile[] {
   writer.settle();
   for (const { body } of module.invariants) if (obstacleIn(body) === undefined) addBounds(body, writer);
   for (const [variable, name] of variables.entries()) writer.flow(module, variable, given?.get(name));
-  const [initName, nextName] = (
-    [
-      [init, 'initial', 'Init'],
-      [next, 'action', 'Next'],
-    ] as const
-  ).map(([formula, role, name]) => {
-    const definition = definitionOf(formula, name, module);
-    actions.addRoot(definition, role);
-    return writer.functionFor(definition, role, {
-      inputs: role === 'action' ? ['k', 's'] : ['k'],
-      isCondition: false,
-    }).name;
-  });
+  const initName = reference(roots.initial, 'initial', ['k'], writer);
+  const nextName = reference(roots.action, 'action', ['k', 's'], writer);
   const refinements = module.refinements.flatMap((refinement) =>
     writeRefinement(refinement, writer, request),
   );
@@ -79,8 +70,8 @@ export function writeFiles(request: FileRequest): readonly WrittenFile[] {
     `constants: ${object(Array.from(module.constants, ([{ name }, value]) => property(name, shapeOf(value))))}`,
     ...(assumptions.length > 0 ? [`assumptions: ${object(assumptions)}`] : []),
     `variables: [${list(variables.map(quoted))}]`,
-    property('Init', initName as string),
-    property('Next', nextName as string),
+    property('Init', initName),
+    property('Next', nextName),
     ...(module.nextName === 'Next' ? [] : [`nextName: ${quoted(module.nextName)}`]),
     `invariants: ${object(invariants)}`,
     ...(refinements.length > 0
@@ -179,10 +170,7 @@ function obstacleIn(formula: Formula): string | undefined {
   let found: Formula | undefined;
   contains(
     formula,
-    (part) =>
-      (found ??=
-        (part.op === 'builtin' && !builtins.has(part.name)) || part.op === 'compose' ? part : undefined) !==
-      undefined,
+    (part) => (found ??= part.op === 'builtin' && !builtins.has(part.name) ? part : undefined) !== undefined,
   );
   return (
     found && `it uses \`${found.span.text.split('\n')[0]}\` (${found.span.file}, line ${found.span.line})`
@@ -202,15 +190,15 @@ function conditions(
       notes.push(`${name} is not written, and is checked only on the module: ${obstacle}.`);
     if (obstacle !== undefined) return [];
     const definition = definitionOf(body, name.includes(' ') ? 'Assumption' : name, writer.module);
-    const written = writer.functionFor(definition, 'value', { inputs, isCondition: true });
-    // Another condition may have needed it first, with fewer inputs.
-    return property(
-      name,
-      written.inputs.length === inputs.length
-        ? written.name
-        : `(${inputs.join(', ')}) => ${written.name}(${written.inputs.join(', ')})`,
-    );
+    return property(name, reference(definition, 'value', inputs, writer));
   });
+}
+
+/** A function with the inputs that the specification passes. Another may have needed it first, with fewer. */
+function reference(definition: Definition, role: Role, inputs: readonly Input[], writer: Writer): string {
+  const written = writer.functionFor(definition, role, { inputs, isCondition: true });
+  if (written.inputs.length === inputs.length) return written.name;
+  return `(${inputs.join(', ')}) => ${written.name}${written.isConst ? '' : `(${written.inputs.join(', ')})`}`;
 }
 
 /** An invariant `v \in S` gives v the type of S's elements, whatever the assignments seem to allow. */

@@ -130,7 +130,9 @@ function updated(base: Code, updates: readonly Update[], scope: Scope): Code {
     ? record.type
     : record.type.map((member) => withEntry(member, argumentOf(first), value.type));
   const name =
-    types.isSubtype(type, record.type) && type.length === 1
+    types.isSubtype(type, record.type) &&
+    type.length === 1 &&
+    types.isSubtype(write(argumentOf(first), scope).type, types.domainOf(type))
       ? 'except'
       : `except${typeArguments([type], scope)}`;
   const text = callText(name, [record, lineBreak(first) + textOf(first), value]);

@@ -16,6 +16,7 @@ import {
   refusal,
   type Scope,
   type StateAccess,
+  stateNamed,
   write,
   writeCondition,
   writeValue,
@@ -41,6 +42,8 @@ export interface Path extends Scope {
   /** The fields `action` and `parameters` of the step, as code. */
   readonly label: readonly [string, string];
   readonly isLabelled: boolean;
+  /** Within `A \cdot B`, the path before it. */
+  readonly before?: Path | undefined;
 }
 
 export function statements(plan: Plan, path: Path): string {
@@ -63,6 +66,8 @@ export function statements(plan: Plan, path: Path): string {
       return using([plan.condition], path, (inner) => branch(plan, inner));
     case 'each':
       return using([plan.bound.set], path, (inner) => loop(plan, inner));
+    case 'between':
+      return between(plan, path);
     case 'successor':
       return using(
         path.gives === 'steps' ? (path.actions.labelOf(plan)?.parameters ?? []) : [],
@@ -74,7 +79,7 @@ export function statements(plan: Plan, path: Path): string {
       return `${callText('fail', [quoted(plan.message ?? `${names} is not assigned`)])};`;
     }
     default:
-      throw refusal('an assignment in a recursive operator, under \\A or in \\cdot', plan.span);
+      throw refusal('an assignment in a recursive operator or under \\A', plan.span);
   }
 }
 
@@ -237,14 +242,51 @@ function callOf({ call, action, isLabel }: KeptCall, assignments: Plan, outer: P
   return `${start}for (const ${name} of ${text}) {\n${statements(next, { ...inner, exit: 'continue' })}\n}`;
 }
 
+/** The properties of the new state so far. */
+function entriesOf({ entries, unchanged, now, file }: Path): readonly string[] {
+  const names = unchanged.map((variable) => quoted(file.module.variables[variable] as string));
+  return names.length === 0 ? entries : [...entries, `...${callText('UNCHANGED', [now.whole(), ...names])}`];
+}
+
+const objectOf = (entries: readonly string[]): string =>
+  `{\n${entries.map((entry) => `${entry},\n`).join('')}}`;
+
+/** In `A \cdot B`, A builds the state from which B starts. */
+function between({ part, next }: Plan<'between'>, path: Path): string {
+  const { before = path, file } = path;
+  if (part === 'first')
+    return statements(next, { ...path, before: path, entries: [], unchanged: [], values: new Map() });
+  if (part === 'last') {
+    const ended = { ...path, entries: [...before.entries, ...entriesOf(path)], unchanged: before.unchanged };
+    return statements(
+      next,
+      withValues(
+        { ...ended, now: before.now, isPrimed: before.isPrimed, before: before.before },
+        [],
+        undefined,
+      ),
+    );
+  }
+  const [name, named] = declare(path, 'between');
+  const { values, label, isLabelled } = before;
+  // As under a prime, a LET definition must not read the state that it has captured.
+  const second = {
+    ...named,
+    now: stateNamed(name, file),
+    isPrimed: true,
+    entries: [],
+    unchanged: [],
+    values,
+    label,
+    isLabelled,
+  };
+  const state = objectOf([`...${path.now.whole()}`, ...entriesOf(path)]);
+  return `const ${name}: State = ${state};\n${statements(next, withValues(second, [], undefined))}`;
+}
+
 function successor(plan: Plan<'successor'>, path: Path): string {
   if (path.gives === 'truth') return 'yield true;';
-  const { variables } = path.file.module;
-  const names = path.unchanged.map((variable) => quoted(variables[variable] as string));
-  const entries =
-    names.length === 0 ? path.entries : [...path.entries, `...${callText('UNCHANGED', ['s', ...names])}`];
-  const state =
-    names.length === variables.length ? 's' : `{\n${entries.map((entry) => `${entry},\n`).join('')}}`;
+  const state = path.unchanged.length === path.file.module.variables.length ? 's' : objectOf(entriesOf(path));
   if (path.gives !== 'steps') return `${path.gives === 'changes' ? 'return' : 'yield'} ${state};`;
   const inlined = path.isLabelled ? undefined : path.actions.labelOf(plan);
   const [action, parameters] =

@@ -10,14 +10,14 @@ import {
   list,
   type Role,
   type Scope,
-  type StateAccess,
+  stateNamed,
   writeCondition,
   writeValue,
 } from './code.js';
 import { block, declareParameters, returned } from './definitions.js';
 import { expression } from './expression.js';
 import { documentation, layOut } from './layout.js';
-import { access, freeName, quoted, reservedValues } from './names.js';
+import { freeName, quoted, reservedValues } from './names.js';
 import { enabled, startOfPath, statements } from './statements.js';
 import type { Type } from './types.js';
 import * as types from './types.js';
@@ -128,17 +128,10 @@ export class Writer implements FileContext {
   }
 
   scopeOf(span: Scope['span']): Scope {
-    const state = (name: string): StateAccess => ({
-      read: (variable) => ({
-        text: name + access(this.module.variables[variable] as string),
-        type: this.flow(this.module, variable),
-      }),
-      whole: () => name,
-    });
     return {
       file: this,
-      now: state('s'),
-      next: state('next'),
+      now: stateNamed('s', this),
+      next: stateNamed('next', this),
       isPrimed: false,
       names: new Map(),
       taken: new Set(),

@@ -198,7 +198,7 @@ function lowerInstance(
     constants[name] = false;
   }
   const config = {
-    ...parseConfig(`SPECIFICATION ${definition.action?.slice(path.length)}`, span.file),
+    ...parseConfig(`SPECIFICATION ${definition.action?.slice(path.length)}`, `${instance.module}.cfg`),
     constants,
   };
   const above = lowerModule(modules, instance.module, config, (name) => evaluate(name, index), texts);

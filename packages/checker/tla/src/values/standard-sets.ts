@@ -4,7 +4,7 @@ import { allAreMembers, elementOf, LazySet, type SetDescription, show, sizeOf } 
 import { at, including, interval, isSubset, map } from './operators.js';
 import { fail, failAtLimit, requireIntegers } from './scalars.js';
 import { sequenceOn } from './sequences.js';
-import { TlaFunction, type TlaMapping, TlaSet, type TlaValue } from './value.js';
+import { TlaFunction, type TlaMapping, type TlaRecord, TlaSet, type TlaValue } from './value.js';
 
 function infiniteSet<T extends TlaValue>(name: string, rules: Partial<SetDescription<T>>): TlaSet<T> {
   return new LazySet({
@@ -165,9 +165,9 @@ export function sequences<V extends TlaValue>(
 }
 
 /** `[a : S, b : T]`, written `records({ a: S, b: T })`. */
-export function records<R extends { readonly [field: string]: TlaSet }>(
-  fields: R,
-): TlaSet<{ readonly [F in keyof R]: R[F] extends TlaSet<infer T> ? T : never }> {
+export function records<R extends TlaRecord>(
+  fields: { readonly [F in keyof R]: TlaSet<R[F]> },
+): TlaSet<Readonly<R>> {
   const names = set(Object.keys(fields));
   const rangeAt = (name: TlaValue): TlaSet => fields[name as string] as TlaSet;
   const build = (values: readonly TlaValue[]): TlaValue =>
@@ -180,9 +180,9 @@ export function records<R extends { readonly [field: string]: TlaSet }>(
 }
 
 /** `A \X B \X …` */
-export function tuples<S extends readonly TlaSet[]>(
-  ...factors: S
-): TlaSet<{ readonly [I in keyof S]: S[I] extends TlaSet<infer T> ? T : never }> {
+export function tuples<T extends readonly TlaValue[]>(
+  ...factors: { [I in keyof T]: TlaSet<T[I]> }
+): TlaSet<Readonly<T>> {
   const rules = { name: () => factors.map(show).join(' \\X '), isComparable: isSequence };
   const rangeAt = (position: TlaValue): TlaSet => factors[Number(position) - 1] as TlaSet;
   return functionSet(interval(1, factors.length), rangeAt, (values) => values, rules);
