@@ -60,9 +60,9 @@ export function generic(
   scope: Scope,
 ): { readonly text: string; readonly element: Type } {
   const element = types.join(...parts.map(({ type }) => type));
-  const isInferred =
-    types.isOnly(element, 'string') ||
-    parts.every(({ type, isLiteral }) => isLiteral !== true && types.isSubtype(element, type));
+  const isInferred = parts.every(
+    ({ type, isLiteral }) => isLiteral !== true && types.isSubtype(element, type),
+  );
   return { text: callText(isInferred ? name : name + typeArguments([element], scope), operands), element };
 }
 
@@ -101,14 +101,6 @@ const arithmetic =
     text: `${operand(writeNumber(first, scope), own)} ${sign} ${operand(writeNumber(second, scope), own + 1)}`,
     type: types.number,
     precedence: own,
-  });
-
-const bitwise =
-  (sign: string): Writer =>
-  (scope, first, second) => ({
-    text: [first, second].map((side) => operand(writeNumber(side, scope), precedence.call)).join(` ${sign} `),
-    type: types.number,
-    precedence: precedence.conditional,
   });
 
 const order =
@@ -249,8 +241,13 @@ export const builtins: ReadonlyMap<string, Writer> = new Map<string, Writer>(
       type: number,
       precedence: precedence.sum,
     }),
-    '&': bitwise('&'),
-    shiftR: bitwise('>>'),
+    '&': (scope, ...sides) => ({
+      text: [sides[0], sides[1]]
+        .map((side) => operand(writeNumber(side, scope), precedence.call))
+        .join(' & '),
+      type: number,
+      precedence: precedence.cast,
+    }),
     '\\div': helper('div', numbers, () => number),
     '%': helper('mod', numbers, () => number),
     '^': helper('power', numbers, () => number),

@@ -193,6 +193,8 @@ function collection(formula: Formula, scope: Scope): Code {
       text: `tuples(${texts})`,
       type: types.setOf(types.tupleOf(codes.map(({ type }) => types.elementOf(type)))),
     };
-  const { text, element } = generic('set', [`[${texts}]`], codes, scope);
+  const element = types.join(...codes.map(({ type }) => type));
+  if (types.isOnly(element, 'string')) return { text: `strings(${texts})`, type: types.setOf(element) };
+  const { text } = generic('set', [`[${texts}]`], codes, scope);
   return { text, type: types.setOf(element) };
 }

@@ -129,12 +129,13 @@ function updated(base: Code, updates: readonly Update[], scope: Scope): Code {
   const type = types.isAnyValue(base.type)
     ? record.type
     : record.type.map((member) => withEntry(member, argumentOf(first), value.type));
-  const name =
-    types.isSubtype(type, record.type) &&
+  const argument = write(argumentOf(first), scope);
+  const isInferred =
     type.length === 1 &&
-    types.isSubtype(write(argumentOf(first), scope).type, types.domainOf(type))
-      ? 'except'
-      : `except${typeArguments([type], scope)}`;
+    types.isOnly(type, 'function', 'sequence') &&
+    types.isSubtype(type, record.type) &&
+    types.isSubtype(argument.declared ?? argument.type, types.domainOf(type));
+  const name = isInferred ? 'except' : `except${typeArguments([type], scope)}`;
   const text = callText(name, [record, lineBreak(first) + textOf(first), value]);
   return updated({ text, type }, updates.slice(group.length), scope);
 }

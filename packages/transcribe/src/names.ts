@@ -8,7 +8,7 @@ export const imports: Readonly<Record<string, readonly string[]>> = {
   'synod/tla': words(
     'Append Assert at BOOLEAN concat difference div DOMAIN ENABLED equal except excluding exists fail filter forAll functionOn functions Head ' +
       'implies including Int intersection interval IsABag IsFiniteSet isSubset kSubset lazy Len map mapping merge mod ModelValue Nat once ' +
-      'Permutations power range records recursive SelectSeq Seq sequenceOn sequences set SortSeq STRING SubSeq SUBSET Tail tlcOrder TlaFunction ' +
+      'Permutations power range records recursive SelectSeq Seq sequenceOn sequences set SortSeq STRING strings SubSeq SUBSET Tail tlcOrder TlaFunction ' +
       'TlaMapping TlaSet TlaValue tuples union UNION',
   ),
 };

@@ -41,7 +41,7 @@ export {
   type TransitionCounts,
   type TransitionHandler,
 } from './tlc-output/transitions.js';
-export { mapping, product, set, type ValueEntry } from './values/constructors.js';
+export { mapping, product, set, strings, type ValueEntry } from './values/constructors.js';
 export { DOMAIN, IsABag, merge, recursive } from './values/functions.js';
 export { type FromJsonOptions, fromJson, type Json, toJson } from './values/json.js';
 export { lazy, once } from './values/memo.js';

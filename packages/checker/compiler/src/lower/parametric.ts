@@ -2,16 +2,22 @@
 import { type Config, InputError, parseConfig, type TlaValue } from '@synod/tla';
 import { bindInternTable } from '../codegen/run.js';
 import { compileQuery } from '../explain/query.js';
-import { constant, type Definition, type Formula, newDefinition } from '../ir/formula.js';
+import { call, constant, type Definition, type Formula, newDefinition } from '../ir/formula.js';
 import type { Named } from '../ir/model.js';
-import { type Module, placeOf, startOf, type Unit } from '../parse/syntax.js';
-import { link } from '../resolve/link.js';
+import { type Expression, type Module, placeOf, startOf, type Unit } from '../parse/syntax.js';
+import { liftDefinition, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import { callOf, type Entity, type InstanceContext, type Scope } from '../resolve/scope.js';
+import {
+  callOf,
+  type DefinitionEntity,
+  type Entity,
+  type InstanceContext,
+  type Scope,
+} from '../resolve/scope.js';
 import { toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
-import { createLowering, type Lowering, moduleEnvironment } from './environment.js';
-import { lowerExpression } from './expression.js';
+import { createLowering, type Environment, type Lowering, moduleEnvironment } from './environment.js';
+import { lowerDefinition, lowerExpression } from './expression.js';
 import { behaviourSpecification, namedLowerer, prepareLowering } from './model.js';
 import { type Specification, splitProperty, splitSpecification } from './specification.js';
 
@@ -91,6 +97,25 @@ function lowerName(name: string, scope: Scope, lowering: Lowering): Formula {
   );
 }
 
+/** The native operators that are only faster than their definitions. Other definitions may be placeholders. */
+const definedOperators: ReadonlySet<string> = new Set(['AntiFunction', 'Injection', 'choose', 'shiftR']);
+
+function withLibraryDefinitions(expression: Expression, env: Environment): Formula {
+  const formula = lowerExpression(expression, env);
+  if (formula.op !== 'builtin' || !definedOperators.has(formula.name)) return formula;
+  for (const owner of env.scope.context.builtIn.values())
+    for (const unit of owner.module.units)
+      if (unit.type === 'definition' && unit.name === formula.name) {
+        const entity = libraryEntities
+          .getOrInsertComputed(owner, () => new Map())
+          .getOrInsertComputed(unit.name, () => liftDefinition(unit, owner));
+        return call(lowerDefinition(entity, env.lowering), formula.span, formula.arguments);
+      }
+  return formula;
+}
+
+const libraryEntities = new WeakMap<Scope, Map<string, DefinitionEntity>>();
+
 function lowerModule(
   modules: Modules,
   root: string,
@@ -100,7 +125,7 @@ function lowerModule(
 ): ParametricModule {
   const linked = link(modules, root, config);
   const { scope, variables } = linked;
-  const lowering = createLowering(new Map(), scope, lowerExpression);
+  const lowering = createLowering(new Map(), scope, withLibraryDefinitions);
   const constants = new Map<Definition, TlaValue>();
   for (const entity of linked.constants) {
     const { name, arity, span } = entity;

@@ -15,6 +15,11 @@ export function set<T extends TlaValue>(values: Iterable<T>): TlaSet<T> {
   return setOf([...values].map(entryOf));
 }
 
+/** `{"a", "b"}`. Unlike `set`, it keeps the literal types wherever it is used. */
+export function strings<T extends string>(...elements: readonly T[]): TlaSet<T> {
+  return set(elements);
+}
+
 /** Builds a set from entries. May reorder the array. */
 export function setOf<T extends TlaValue>(entries: ValueEntry<T>[]): TlaSet<T> {
   let distinct: readonly ValueEntry<T>[] = entries;
