@@ -303,8 +303,8 @@ const table: readonly [string, string, Fault, RegExp][] = [
   ],
   ['F W W W W W W W F F W F F W', 'a deadlock', { wraps: false, cfg: 'CHECK_DEADLOCK TRUE' }, /deadlock/i],
   ['F W W W W W W W F W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
-  ['P P P F F P F F P F P P P P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
-  ['P P P F F P F F P F P P F P', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],
+  ['P P P F F P F F P P P P P P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
+  ['P P P F F P F F P P P P F P', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],
   ['F F F F F F F F - F F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
   ['F F - F W F F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
   [

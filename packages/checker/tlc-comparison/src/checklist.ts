@@ -23,8 +23,9 @@ export const checkPolicy: Policy = {
   possible: { remark: 'needs-search' },
   constraints: 'apply',
   actionConstraints: 'apply',
-  symmetry: 'reject',
-  view: 'reject',
+  // A transcription is compared without them. `stepGraphOf` rejects an engine that still has one.
+  symmetry: 'ignore',
+  view: 'ignore',
   alias: 'ignore',
   periodic: 'ignore',
 };

@@ -63,7 +63,8 @@ async function compare(
   const divergences = outcome.report.differences.map(({ divergence }) => divergence);
   const blamesModel = divergences.some(isInModule) && !divergences.some(isMismatch);
   const blame = `The violation is the model's: the code has the same states and steps as ${module}.`;
-  const tooLarge = `The model is too large to compare, with over a million states, so ${file} is not checked. Check it with smaller constants: synod conform ${shellQuote(file)} --cfg SMALLER.cfg`;
+  const [unreduced = ''] = / without (?:SYMMETRY|VIEW) [^,]+/.exec(outcome.report.text) ?? [];
+  const tooLarge = `The model is too large to compare, with over a million states${unreduced}, so ${file} is not checked. Check it with smaller constants: synod conform ${shellQuote(file)} --cfg SMALLER.cfg`;
   const report = outcome.error?.code === 'limit' ? tooLarge : outcome.report.text;
   return { ...outcome, module, blamesModel, text: blamesModel ? `${report}\n\n${blame}` : report };
 }
