@@ -1,0 +1,3 @@
+import { testPages } from './page.js';
+
+testPages([['docs/start/specification-to-code.md']]);
