@@ -2,6 +2,8 @@ import { lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs
 import { dirname, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 
+const backupOf = (file: string): string => `${file}.${process.pid}.old`;
+
 /**
  * Writes or replaces several files, and creates their directories.
  *
@@ -14,7 +16,6 @@ export function writeAllOrNone(
 ): void {
   const created: string[] = [];
   const replaced: string[] = [];
-  const backupOf = (file: string): string => `${file}.${process.pid}.old`;
   for (const { path, text } of files) {
     const file = resolve(cwd, path);
     try {

@@ -40,8 +40,6 @@ export async function importCode(
 
 /** Reads TypeScript as vitest does: as an ES module whatever package.json says, in which `./a.js` may mean `./a.ts`. */
 const resolveSource: ResolveHookSync = (specifier, context, next) => {
-  const asModule = (found: ReturnType<ResolveHookSync>): ReturnType<ResolveHookSync> =>
-    found.url.endsWith('.ts') ? { ...found, format: 'module-typescript' } : found;
   try {
     return asModule(next(specifier, context));
   } catch (error) {
@@ -49,3 +47,7 @@ const resolveSource: ResolveHookSync = (specifier, context, next) => {
     return asModule(next(specifier.replace(/(?:\.(m?)js)?$/, '.$1ts'), context));
   }
 };
+
+function asModule(found: ReturnType<ResolveHookSync>): ReturnType<ResolveHookSync> {
+  return found.url.endsWith('.ts') ? { ...found, format: 'module-typescript' } : found;
+}

@@ -13,12 +13,13 @@ interface Transcribed {
 /** In parts, because the bundler rewrites this expression even in a string. */
 const ownUrl = ['import', 'meta', 'url'].join('.');
 
+const quote = (text: string): string => `'${text.replaceAll("'", "\\'")}'`;
+
 /** The vitest test that repeats the command's check. Its paths are relative to itself, so it runs in any directory. */
 export function testText(
   { out, name, exportName, module, cfg }: Transcribed,
   { library, allow, deny }: CompareOptions,
 ): string {
-  const quote = (text: string): string => `'${text.replaceAll("'", "\\'")}'`;
   const url = (path: string): string =>
     `new URL(${quote(relative(out, path).split(sep).map(encodeURIComponent).join('/') || '.')}, ${ownUrl})`;
   const lists = { libraries: library?.map(url), allow: allow?.map(quote), deny: deny?.map(quote) };
