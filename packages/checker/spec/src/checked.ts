@@ -27,10 +27,11 @@ export function* checkedSteps<S>(
 ): Iterable<Step<S>> {
   try {
     for (const step of steps()) {
-      if (typeof step?.action !== 'string' || step.parameters === undefined) throw notAStep(where, step);
+      const { action, parameters }: Partial<Step<S>> = Object(step);
+      if (typeof action !== 'string' || parameters === undefined) throw notAStep(where, step);
       const problem = stateProblem(step.state, variables);
       if (problem !== undefined)
-        throw new InputError('transcription', `${labelKey(step.action, step.parameters)} yields ${problem}`);
+        throw new InputError('transcription', `${labelKey(action, parameters)} yields ${problem}`);
       yield step;
     }
   } catch (error) {

@@ -41,13 +41,13 @@ describe('specification', () => {
 
   it('turns arrays into sets only where the shape has a set', () => {
     const constants = { Edges: setOf(anyValue), Debug: boolean };
-    const { constants: read } = specification<unknown, State>({
+    const graph = specification<unknown, State>({
       ...(gate as never as Declaration<unknown, State>),
       assumptions: {},
       constants,
     });
-    expect(read({ Edges: [[2, 1]], Debug: true })).toEqual({ Edges: set([[2, 1]]), Debug: true });
-    expect(() => read({ Edges: [], Debug: 1 })).toThrow(/Debug of Gate must be TRUE or FALSE/);
+    expect(graph.constants({ Edges: [[2, 1]], Debug: true })).toEqual({ Edges: set([[2, 1]]), Debug: true });
+    expect(() => graph.constants({ Edges: [], Debug: 1 })).toThrow(/Debug of Gate must be TRUE or FALSE/);
   });
 });
 

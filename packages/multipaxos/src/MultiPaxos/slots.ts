@@ -34,7 +34,7 @@ export function Ready(k: Constants, state: Voted): TlaSet<Slot> {
 /** The chosen log, which implements the variable `log` of module Log. @spec MultiPaxos!log */
 export function log(k: Constants, state: Voted): readonly Command[] {
   return sequenceOn(Ready(k, state), (s) => {                               // [s \in Ready |->
-    const values = Chosen(k, state, s as Slot);
+    const values = Chosen(k, state, s);
     return k.Command.elements.find((v) => values.has(v)) as Command;        //    CHOOSE v \in Command : v \in Chosen(s)]
   });
 }

@@ -291,7 +291,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     limit,
     enumerate,
     onDemand: () => withDerived(modelSpace(system)),
-    actions: () => (derived ? [...derived().signatures.keys()] : system.actions.map(({ name }) => name)),
+    actions: () => (derived ? [...derived().signatures.keys()] : system.actions.map((action) => action.name)),
     largestNumber: () => largestNumberIn(Object.values(constants).map(key).join(' ')),
   });
   return {

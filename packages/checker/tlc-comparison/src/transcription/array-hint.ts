@@ -20,11 +20,12 @@ export function arrayHint(divergences: readonly Divergence[]): readonly string[]
   return variable === undefined ? [] : [hint];
 }
 
+const atoms = (text: string): string => [...new Set(text.match(/\w+/g))].toSorted().join();
+const hasMore = (bracket: string, left: string, right: string): boolean =>
+  left.split(bracket).length > right.split(bracket).length;
+
 /** Compares the texts without brackets and order, because a set sorts its elements and drops duplicates. */
 function hasArrayForSet(actual: string, expected: string): boolean {
-  const atoms = (text: string): string => [...new Set(text.match(/\w+/g))].toSorted().join();
-  const hasMore = (bracket: string, left: string, right: string): boolean =>
-    left.split(bracket).length > right.split(bracket).length;
   return (
     hasMore('<<', actual, expected) && hasMore('{', expected, actual) && atoms(actual) === atoms(expected)
   );

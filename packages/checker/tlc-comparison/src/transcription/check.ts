@@ -125,11 +125,8 @@ async function compare(
   const transcribed = exploreCode(system, expected.graph, sides.startsAnywhere, options);
   if ('report' in transcribed) return transcribed;
   onProgress?.('comparing');
-  const {
-    divergences: found,
-    conforms: _,
-    ...compared
-  } = compareResults(system, expected, transcribed, tlc && compiled);
+  const verdict = compareResults(system, expected, transcribed, tlc && compiled);
+  const { divergences: found, conforms: _, ...compared } = verdict;
   const skipsTable = found.length > 0 || options.trustsActions === true;
   const divergences = skipsTable ? found : tableDivergences(sides, expected.graph);
   const failsOnDeadlock = tlc !== undefined || asksForDeadlock(sides.spec.config);
