@@ -49,12 +49,12 @@ describe('a wrong formula is reported at its line', () => {
       ['Voting/assumptions', 'range(low, high)', 'range(low, high - 1)'],
       'assumptions.ts:21',
     ],
-    ['an index from 1', ['Voting/actions', 'vt[0] !== b', 'vt[1] !== b'], 'actions.ts:30'],
+    ['an index from 1', ['Voting/actions', 'vt[0] !== b', 'vt[1] !== b'], 'actions.ts:29'],
     ['a negated test', ['ReplicatedLog/leader', 'R.size !== 0', 'R.size === 0'], 'leader.ts:24'],
     ['a command in front', ['Log/definitions', '[...s.log, c]', '[c, ...s.log]'], 'definitions.ts:34'],
     ['an extra field allowed', ['Paxos/TypeOK', "hasDomain(m, 'type', 'bal')", 'true'], 'TypeOK.ts:10'],
     ['recursion', ['Paxos/Send', 'return including(s.msgs, m);', 'return Send(s, m);'], 'Send.ts:7'],
-    ['a wrong label', ['Paxos/Next', "'Phase2a', [b, v]", "'Phase2a', [v, b]"], 'Next.ts:16'],
+    ['a wrong label', ['Paxos/Next', "'Phase2a', [b, v]", "'Phase2a', [v, b]"], 'Next.ts:15'],
     ['a weaker assumption', ['MultiPaxos/constants', 's > 0', 's >= 0'], 'constants.ts:36'],
   ])('%s', async (_, edit, place) => {
     const { differences } = await compareEdited(edit);
@@ -91,7 +91,7 @@ describe('a wrong table or export is a difference', () => {
       'a weaker abstract specification',
       ['ReplicatedLog/specification', 'withoutProperties(LogByOne)', 'withoutProperties(Log)'],
     ],
-    ['a missing constant', ['Paxos/module', 'None: scalar', '']],
+    ['a missing constant', ['Paxos/module', 'None: scalar,', '']],
     ['a missing refinement', ['MultiPaxosLeader/specification', '...MultiPaxos.refinements,', '']],
     [
       'a mapping to an extended module',
