@@ -8,6 +8,7 @@ import {
   callText,
   expect,
   gap,
+  items,
   list,
   not,
   operand,
@@ -111,7 +112,22 @@ const order =
 const singleton = (set: Formula): Formula | undefined =>
   set.op === 'set' && set.elements.length === 1 ? set.elements[0] : undefined;
 
-const union: Writer = (scope, first, second) => {
+const unionOperands = (set: Formula): readonly Formula[] =>
+  set.op === 'builtin' && set.name === '\\cup' ? set.arguments.flatMap(unionOperands) : [set];
+
+function unionOfAll(sets: readonly Formula[], scope: Scope): Code {
+  const codes = sets.map((set) => writeSet(set, scope));
+  const element = types.join(...codes.map(({ type }) => types.elementOf(type)));
+  const texts = items(
+    sets,
+    codes.map(({ text }) => text),
+    scope,
+  );
+  return { text: `UNION${typeArguments([element], scope)}([${texts}])`, type: types.setOf(element) };
+}
+
+const union: Writer = (scope, first, second, formula) => {
+  if (unionOperands(formula).length > 2) return unionOfAll(unionOperands(formula), scope);
   const [left, only] = [writeSet(first, scope), singleton(second)];
   const right = only === undefined ? writeSet(second, scope) : writeValue(only, scope);
   const space = gap(first.span, second.span, scope);
@@ -138,6 +154,34 @@ const difference: Writer = (scope, first, second) => {
     (member) => !(isSingle === true && member.isSingle === true && member.name === name),
   );
   return { text: callText('excluding', [left, value]), type: types.setOf(kept), declared: left.type };
+};
+
+/** A set of sets would have to enumerate its elements, so those that may be infinite are passed in an array. */
+const bigUnion: Writer = (scope, first) => {
+  if (first.op === 'set') return unionOfAll(first.elements, scope);
+  const sets = writeSet(first, scope);
+  const type = types.setOf(types.elementOf(types.elementOf(sets.type)));
+  const isLarge = (set: Formula): boolean =>
+    ['functionSet', 'recordSet', 'product'].includes(set.op) ||
+    (set.op === 'builtin' && ['Seq', 'SUBSET'].includes(set.name));
+  const text =
+    first.op === 'map' && isLarge(first.body)
+      ? sets.text.replace(/^map/, 'Array.from')
+      : as(sets, types.setOf(type), scope).text;
+  return { text: callText('UNION', [text]), type };
+};
+
+const implication: Writer = (scope, first, body) => {
+  const premise = writeCondition(first, scope);
+  const inner = assuming(scope, premise, true);
+  // TypeScript does not carry the variant that a premise selects into a callback.
+  if (premise.facts?.[1].some(([, { isVisible }]) => isVisible) === true) {
+    const conclusion = operand(writeCondition(body, inner), precedence.comparison);
+    const text = `${operand(not(premise), precedence.comparison)}${gap(first.span, body.span, scope)}|| ${conclusion}`;
+    return { text, type: types.boolean, precedence: precedence.or };
+  }
+  const conclusion = arrow('', { body, span: first.span }, inner, writeCondition, () => undefined);
+  return { text: callText('implies', [premise, conclusion]), type: types.boolean };
 };
 
 const concatenation: Writer = (scope, first, second) => {
@@ -215,20 +259,7 @@ export const builtins: ReadonlyMap<string, Writer> = new Map<string, Writer>(
       ),
       type: boolean,
     }),
-    '=>'(scope, first, body) {
-      const premise = writeCondition(first, scope);
-      // TypeScript keeps what it knows about a name inside a callback only if the test encloses the callback.
-      const hidden =
-        premise.facts?.[1].map(([text, { type }]) => [text, { type, isVisible: false }] as const) ?? [];
-      const conclusion = arrow(
-        '',
-        { body, span: first.span },
-        assuming(scope, { ...premise, facts: [[], hidden] }, true),
-        writeCondition,
-        () => undefined,
-      );
-      return { text: callText('implies', [premise, conclusion]), type: boolean };
-    },
+    '=>': implication,
     '<': order('<', '>='),
     '>': order('>', '<='),
     '<=': order('<=', '>'),
@@ -262,11 +293,7 @@ export const builtins: ReadonlyMap<string, Writer> = new Map<string, Writer>(
     '\\': difference,
     SUBSET: helper('SUBSET', [writeSet], setOf),
     kSubset: helper('kSubset', [writeNumber, writeSet], (_, set) => setOf(set)),
-    UNION(scope, first) {
-      const sets = writeSet(first, scope);
-      const type = setOf(elementOf(elementOf(sets.type)));
-      return { text: callText('UNION', [as(sets, setOf(type), scope)]), type };
-    },
+    UNION: bigUnion,
     Cardinality: (scope, first) => ({
       text: `${operand(writeSet(first, scope), precedence.call)}.size`,
       type: number,

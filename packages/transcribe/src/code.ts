@@ -53,6 +53,8 @@ export interface FileContext {
   readonly module: ParametricModule;
   /** The strings and field names so far. */
   readonly strings: Set<string>;
+  /** The constants that are read so far. */
+  readonly constants: Set<Definition>;
   write(formula: Formula, scope: Scope): Code;
   nameOf(type: Type): string;
   /** All that has flowed into a variable, a parameter or a result, including `type`. */
@@ -215,6 +217,17 @@ export function gap(previous: Span, span: Span, scope: Scope): string {
     previous.file === span.file &&
     mark(span, scope) !== '';
   return isBelow ? `\n${mark(span, scope)}` : softBreak;
+}
+
+/** Items with commas, on the lines that they have in the TLA+. */
+export function items(parts: readonly Formula[], texts: readonly string[], scope: Scope): string {
+  return list(
+    texts.map((text, index) => {
+      const space =
+        index === 0 ? '' : gap((parts[index - 1] as Formula).span, (parts[index] as Formula).span, scope);
+      return space.startsWith('\n') ? space + text : text;
+    }),
+  );
 }
 
 export const isIdentifier = ({ text }: Code): boolean => /^[\p{L}\w]+$/u.test(withoutMarks(text));

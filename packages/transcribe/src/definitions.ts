@@ -36,7 +36,10 @@ export function writeCall(formula: Formula<'call'>, scope: Scope): Code {
   const { file } = scope;
   const { constants, lowering } = file.module;
   const type = file.flow(definition, 'result');
-  if (constants.has(definition)) return { text: `k${access(definition.name)}`, type };
+  if (constants.has(definition)) {
+    file.constants.add(definition);
+    return { text: `k${access(definition.name)}`, type };
+  }
   // A LET definition has captured the current state.
   if (isInlined(definition, scope) || (definition.inner && scope.isPrimed && !isRigid(definition, scope))) {
     if (lowering.facts.isRecursive(definition))
@@ -171,11 +174,18 @@ const totalOperators = new Set(
   ),
 );
 
+/** The field of a bound record is read without a check. */
+const isField = (part: Formula): boolean =>
+  part.op === 'apply' &&
+  part.function.op === 'local' &&
+  part.argument.op === 'constant' &&
+  typeof part.argument.value === 'string';
+
 const mayFail = (formula: Formula): boolean =>
   contains(formula, (part) =>
     part.op === 'builtin'
       ? !totalOperators.has(part.name)
-      : ['apply', 'except', 'choose', 'case'].includes(part.op),
+      : ['apply', 'except', 'choose', 'case'].includes(part.op) && !isField(part),
   );
 
 /** TLA+ evaluates a definition only where it is used. One that may fail elsewhere waits for that. */

@@ -8,7 +8,7 @@ import {
   type Code,
   callText,
   gap,
-  list,
+  items,
   narrowed,
   operand,
   precedence,
@@ -125,17 +125,6 @@ function conditional(arms: Formula<'case'>['arms'], other: Formula | undefined, 
       branch.isLiteral === true || (!type.every(types.isScalar) && !types.isSubtype(type, branch.type)),
   );
   return { text, type, precedence: precedence.conditional, isLiteral };
-}
-
-/** Items with commas, on the lines that they have in the TLA+. */
-function items(parts: readonly Formula[], texts: readonly string[], scope: Scope): string {
-  return list(
-    texts.map((text, index) => {
-      const space =
-        index === 0 ? '' : gap((parts[index - 1] as Formula).span, (parts[index] as Formula).span, scope);
-      return space.startsWith('\n') ? space + text : text;
-    }),
-  );
 }
 
 function collection(formula: Formula, scope: Scope): Code {

@@ -6,7 +6,7 @@
 import { relative, resolve, sep } from 'node:path';
 import { lower, lowerParametric } from '@synod/compiler/internal';
 import { loadModel } from '@synod/compiler/node/internal';
-import { type WrittenFile, writeFiles } from './file.js';
+import { writeFiles } from './file.js';
 
 export interface TranscribeOptions {
   readonly cfg?: string | undefined;
@@ -60,5 +60,5 @@ export async function transcribe(
     source: { module: fromOut(file), cfg: fromOut(cfg) },
     notes,
   });
-  return { files, exportName: (files[0] as WrittenFile).exportName, module: file, cfg, notes };
+  return { files, exportName: files[0].exportName, module: file, cfg, notes };
 }

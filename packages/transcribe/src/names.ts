@@ -31,7 +31,7 @@ export const reservedValues: readonly string[] = [
   ...Object.values(imports).flat(),
   ...orderedOperators,
   ...keywords,
-  ...words('k s'),
+  ...words('Array k s'),
 ];
 export const reservedTypes: readonly string[] = [
   ...reservedValues,

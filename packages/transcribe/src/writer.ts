@@ -33,6 +33,7 @@ interface WrittenFunction extends ReturnType<FileContext['functionFor']> {
 export class Writer implements FileContext {
   readonly module: ParametricModule;
   readonly strings: Set<string> = new Set();
+  readonly constants: Set<Definition> = new Set();
   readonly functions: WrittenFunction[] = [];
   /** Types get names only once they are final. */
   nameOf: (type: Type) => string = types.keyOf;
