@@ -899,6 +899,16 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../checker/tla
+    devDependencies:
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../checker/conformance
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../shared/testing
 
   packages/validate:
     dependencies:

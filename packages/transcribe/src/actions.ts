@@ -35,6 +35,9 @@ export interface KeptCall {
 
 const stepsOf = (plan: Plan): readonly Plan[] => [plan, ...subplans(plan).flatMap(stepsOf)];
 
+const readsUnassigned = (formula: Formula): boolean =>
+  contains(formula, (part) => part.op === 'builtin' && part.name === 'unassigned variable');
+
 export class Actions {
   readonly #module: ParametricModule;
   /** The calls that label steps. */
@@ -112,8 +115,6 @@ export class Actions {
       return subplans(step).every((next) => assignsAll(next, count + Number(step.step === 'assign')));
     };
     const steps = stepsOf(plan);
-    const readsUnassigned = (formula: Formula): boolean =>
-      contains(formula, (part) => part.op === 'builtin' && part.name === 'unassigned variable');
     if (!assignsAll(plan, 0) || steps.flatMap(subformulas).some(readsUnassigned)) return undefined;
     if (
       steps.some(

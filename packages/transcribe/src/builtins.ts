@@ -1,5 +1,6 @@
 // Writes the operators that the compiler implements natively. What is not listed here is refused.
 import type { Formula } from '@synod/compiler';
+import { contains } from '@synod/compiler/internal';
 import {
   as,
   asMapping,
@@ -13,6 +14,7 @@ import {
   not,
   operand,
   precedence,
+  refusal,
   type Scope,
   typeArguments,
   write,
@@ -31,9 +33,10 @@ type Operand = (formula: Formula, scope: Scope) => Code;
 
 const writeMapping: Operand = (formula, scope) => asMapping(write(formula, scope), scope);
 
+const isSequence = (member: Type[number]): boolean => types.isMapping(member) && member.kind !== 'record';
+
 const writeSequence: Operand = (formula, scope) => {
   const code = write(formula, scope);
-  const isSequence = (member: Type[number]): boolean => types.isMapping(member) && member.kind !== 'record';
   const sequence = expect(code, isSequence, types.sequenceOf(types.anyValue), scope);
   return types.isSubtype(types.domainOf(sequence.type), types.number)
     ? sequence
@@ -156,14 +159,15 @@ const difference: Writer = (scope, first, second) => {
   return { text: callText('excluding', [left, value]), type: types.setOf(kept), declared: left.type };
 };
 
+const isLarge = (set: Formula): boolean =>
+  ['functionSet', 'recordSet', 'product'].includes(set.op) ||
+  (set.op === 'builtin' && ['Seq', 'SUBSET'].includes(set.name));
+
 /** A set of sets would have to enumerate its elements, so those that may be infinite are passed in an array. */
 const bigUnion: Writer = (scope, first) => {
   if (first.op === 'set') return unionOfAll(first.elements, scope);
   const sets = writeSet(first, scope);
   const type = types.setOf(types.elementOf(types.elementOf(sets.type)));
-  const isLarge = (set: Formula): boolean =>
-    ['functionSet', 'recordSet', 'product'].includes(set.op) ||
-    (set.op === 'builtin' && ['Seq', 'SUBSET'].includes(set.name));
   const text =
     first.op === 'map' && isLarge(first.body)
       ? sets.text.replace(/^map/, 'Array.from')
@@ -352,7 +356,15 @@ export const builtins: ReadonlyMap<string, Writer> = new Map<string, Writer>(
       return { text, type: types.sequenceOf(types.join(element, item.type)) };
     },
     '\\o': concatenation,
-    ToString: helper('ToString', [write], () => types.string),
+    ToString(scope, first, _, { span }) {
+      // TLC prints an interval as it is written.
+      if (
+        contains(first, (part) => part.op === 'builtin' && part.name === '..') &&
+        !write(first, scope).type.every(types.isScalar)
+      )
+        throw refusal('`ToString` of a value that may contain an interval', span);
+      return { text: callText('ToString', [write(first, scope)]), type: types.string };
+    },
     Assert: helper('Assert', [writeCondition, write], () => boolean),
     // Printing is no part of the meaning.
     PrintT: () => ({ text: 'true', type: boolean }),

@@ -137,7 +137,7 @@ export function as(code: Code, type: Type, { file }: Scope): Code {
 }
 
 /** Drops from the visible type what the conditions have ruled out. For some strings, that is not worth an assertion. */
-export function exact(code: Code, scope: Scope): Code {
+function exact(code: Code, scope: Scope): Code {
   const isString = types.isOnly(code.declared ?? types.never, 'string');
   return as(code, isString || code.type.length === 0 ? (code.declared ?? code.type) : code.type, scope);
 }
@@ -180,8 +180,8 @@ const anyMapping = types.join(
 export const asMapping = (code: Code, scope: Scope): Code =>
   expect(exact(code, scope), types.isMapping, anyMapping, scope);
 
-export const list = (items: readonly string[]): string =>
-  items.join(`,${softBreak}`).replaceAll(`${softBreak}\n`, '\n');
+export const list = (texts: readonly string[]): string =>
+  texts.join(`,${softBreak}`).replaceAll(`${softBreak}\n`, '\n');
 
 export const callText = (name: string, operands: readonly (Code | string)[]): string =>
   `${name}(${list(operands.map((item) => (typeof item === 'string' ? item : item.text)))})`;

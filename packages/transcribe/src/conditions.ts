@@ -81,6 +81,12 @@ function equalityFacts(subject: Code, { type: [value, another], text }: Code): C
   ];
 }
 
+const isValue = (formula: Formula): boolean =>
+  formula.op === 'constant' || (formula.op === 'call' && !formula.definition.inner);
+
+const unseen = (all: readonly Fact[]): readonly Fact[] =>
+  all.map(([text, { type }]) => [text, { type, isVisible: false }]);
+
 export function equality(first: Formula, second: Formula, scope: Scope): Code {
   const [left, right] = [write(first, scope), write(second, scope)];
   const signs = ['===', '!=='] as const;
@@ -89,8 +95,6 @@ export function equality(first: Formula, second: Formula, scope: Scope): Code {
       text: '0',
       type: types.number,
     });
-  const isValue = (formula: Formula): boolean =>
-    formula.op === 'constant' || (formula.op === 'call' && !formula.definition.inner);
   const facts = isValue(second)
     ? equalityFacts(left, right)
     : isValue(first)
@@ -107,8 +111,6 @@ export function equality(first: Formula, second: Formula, scope: Scope): Code {
     isScalar && mayHold
       ? comparison(left, signs, right)
       : { text: callText('equal', [left, right]), type: types.boolean };
-  const unseen = (all: readonly Fact[]): readonly Fact[] =>
-    all.map(([text, { type }]) => [text, { type, isVisible: false }]);
   return facts === undefined
     ? code
     : { ...code, facts: isScalar && mayHold ? facts : [unseen(facts[0]), unseen(facts[1])] };

@@ -23,7 +23,7 @@ import type { Type } from './types.js';
 import * as types from './types.js';
 
 /** Whether a definition cannot be a function of values: it primes a parameter, or stands for a variable of an instance. */
-export function isInlined(definition: Definition, { file: { module } }: Pick<Scope, 'file'>): boolean {
+function isInlined(definition: Definition, { file: { module } }: Pick<Scope, 'file'>): boolean {
   const { facts } = module.lowering;
   if (definition.parameters.some((parameter) => facts.isPrimed(parameter))) return true;
   return definition.inner

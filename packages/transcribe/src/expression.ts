@@ -1,6 +1,7 @@
 // Writes a formula as an expression.
 import type { Formula } from '@synod/compiler';
 import { expandUnchanged } from '@synod/compiler/internal';
+import { key } from '@synod/tla';
 import { functionConstructor, image, isPositions, quantifier, selection } from './binders.js';
 import { builtins, generic } from './builtins.js';
 import {
@@ -85,7 +86,7 @@ export function expression(
       if (writer !== undefined) return narrowed(writer(scope, first, second, formula), scope);
       throw refusal(
         formula.name === 'unsupported' && first.op === 'constant'
-          ? String(first.value as string)
+          ? (first.value as string)
           : `\`${formula.name}\``,
         formula.span,
       );
@@ -99,7 +100,7 @@ function literal({ value }: Formula<'constant'>, { file }: Scope): Code {
   if (typeof value !== 'string') {
     const isNegative = typeof value === 'number' && value < 0;
     return {
-      text: String(value as number),
+      text: typeof value === 'boolean' ? String(value) : key(value),
       type: typeof value === 'boolean' ? types.boolean : types.number,
       precedence: isNegative ? precedence.unary : precedence.call,
     };

@@ -104,8 +104,9 @@ function updated(base: Code, updates: readonly Update[], scope: Scope): Code {
     update.path.length > 0 &&
     record.type.every((member) => member.kind === 'record' && positionIn(member, argumentOf(update)) >= 0);
   if (record.type.length > 0 && updates.every(isField)) {
-    const groups = Map.groupBy(updates, (update) =>
-      String((argumentOf(update) as Formula<'constant'>).value),
+    const groups = Map.groupBy(
+      updates,
+      (update) => (argumentOf(update) as Formula<'constant'>).value as string,
     );
     const fields = new Map(Array.from(groups, ([name, group]) => [name, entryAfter(group)]));
     const entries = Array.from(

@@ -1,5 +1,5 @@
 /**
- * Writes a TLA+ specification as TypeScript. `synod transcribe` calls it, and checks the result.
+ * Internal API: the generator behind `synod transcribe`, which also checks its result. It can change in any release.
  *
  * @packageDocumentation
  */

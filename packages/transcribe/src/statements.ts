@@ -22,7 +22,7 @@ import {
   writeValue,
 } from './code.js';
 import { declarations, invocation, neededBy } from './definitions.js';
-import { withoutMarks } from './layout.js';
+import { layOut, withoutMarks } from './layout.js';
 import { access, property, quoted } from './names.js';
 import * as types from './types.js';
 
@@ -39,8 +39,8 @@ export interface Path extends Scope {
   readonly entries: readonly string[];
   readonly unchanged: readonly number[];
   readonly values: ReadonlyMap<number, Code>;
-  /** The fields `action` and `parameters` of the step, as code. */
-  readonly label: readonly [string, string];
+  /** The action and the parameters for `steps`, or the name of a step that has the label. */
+  readonly label: readonly [string, string] | string;
   readonly isLabelled: boolean;
   /** Within `A \cdot B`, the path before it. */
   readonly before?: Path | undefined;
@@ -56,10 +56,11 @@ export function statements(plan: Plan, path: Path): string {
       return using([plan.value], path, (inner) => assignment(plan, inner));
     case 'either':
       return plan.branches
-        .map((branch, index) => {
+        .map((alternative, index) => {
           const isLast = index === plan.branches.length - 1;
-          const text = statements(branch, isLast ? path : { ...path, exit: undefined });
-          return !isLast && withoutMarks(text).startsWith('const ') ? `{\n${text}\n}` : text;
+          const text = statements(alternative, isLast ? path : { ...path, exit: undefined });
+          const declares = text.includes('const ') && /^const /m.test(layOut(text));
+          return !isLast && declares ? `{\n${text}\n}` : text;
         })
         .join('\n');
     case 'branch':
@@ -211,7 +212,15 @@ function callOf({ call, action, isLabel }: KeptCall, assignments: Plan, outer: P
   const { text, operands } = invocation(call, outer.role, outer);
   const start = mark(call.span, outer);
   const path: Path = isLabel
-    ? { ...outer, label: [quoted(call.definition.action ?? ''), `[${list(operands)}]`], isLabelled: true }
+    ? {
+        ...outer,
+        label: labelOf(
+          call.definition.action ?? '',
+          call.definition.parameters.map(({ name }) => name),
+          operands,
+        ),
+        isLabelled: true,
+      }
     : outer;
   if (
     next.step === 'successor' &&
@@ -220,7 +229,11 @@ function callOf({ call, action, isLabel }: KeptCall, assignments: Plan, outer: P
   ) {
     if (path.gives === 'truth' || (path.gives === action.gives && (isLabel || path.gives === 'states')))
       return `${start}yield* ${text};`;
-    if (action.gives === 'states' && (isLabel || path.actions.labelOf(next) === undefined))
+    if (
+      action.gives === 'states' &&
+      typeof path.label !== 'string' &&
+      (isLabel || path.actions.labelOf(next) === undefined)
+    )
       return `${start}yield* ${callText('steps', [...path.label, text])};`;
   }
   const valuesIn = (state: string): readonly (readonly [number, Code])[] =>
@@ -235,8 +248,7 @@ function callOf({ call, action, isLabel }: KeptCall, assignments: Plan, outer: P
     return statements(next, withValues(path, valuesIn(''), `${start}...${text}`));
   const [name, named] = declare(path, action.gives === 'steps' ? 'step' : 'changes');
   const state = action.gives === 'steps' ? `${name}.state` : name;
-  const label =
-    action.gives === 'steps' && isLabel ? ([`${name}.action`, `${name}.parameters`] as const) : path.label;
+  const label = action.gives === 'steps' && isLabel ? name : path.label;
   const inner = withValues({ ...named, label }, valuesIn(state), `...${state}`);
   if (action.gives === 'changes') return `${start}const ${name} = ${text};\n${statements(next, inner)}`;
   return `${start}for (const ${name} of ${text}) {\n${statements(next, { ...inner, exit: 'continue' })}\n}`;
@@ -289,14 +301,27 @@ function successor(plan: Plan<'successor'>, path: Path): string {
   const state = path.unchanged.length === path.file.module.variables.length ? 's' : objectOf(entriesOf(path));
   if (path.gives !== 'steps') return `${path.gives === 'changes' ? 'return' : 'yield'} ${state};`;
   const inlined = path.isLabelled ? undefined : path.actions.labelOf(plan);
-  const [action, parameters] =
+  const label =
     inlined === undefined
       ? path.label
-      : [
-          quoted(inlined.action),
-          `[${list(inlined.parameters.map((parameter) => write(parameter, path).text))}]`,
-        ];
-  return `yield { ${list([`action: ${action}`, `parameters: ${parameters}`, `state: ${state}`])} };`;
+      : labelOf(
+          inlined.action,
+          inlined.formals,
+          inlined.parameters.map((parameter) => write(parameter, path).text),
+        );
+  if (typeof label === 'string') return `yield { ...${label}, state: ${state} };`;
+  return `yield* steps(${label.join(', ')}, [${state}]);`;
+}
+
+/** With their names, traces and adapters can refer to the parameters. Those of an instance have no usable names. */
+export function labelOf(
+  action: string,
+  formals: readonly string[],
+  values: readonly string[],
+): readonly [string, string] {
+  const isNamed = formals.length > 0 && formals.every((formal) => /^[A-Za-z]\w*$/.test(formal));
+  const fields = formals.map((formal, index) => property(formal, values[index] as string));
+  return [quoted(action), isNamed ? `{ ${list(fields)} }` : `[${list(values)}]`];
 }
 
 export const startOfPath = (
@@ -305,14 +330,19 @@ export const startOfPath = (
 ): Path => ({
   ...scope,
   ...start,
-  ...{ exit: 'return', pending: [], entries: [], unchanged: [], values: new Map(), isLabelled: false },
+  exit: 'return',
+  pending: [],
+  entries: [],
+  unchanged: [],
+  values: new Map(),
+  isLabelled: false,
 });
 
 /** `ENABLED A`, from the plan of A. */
 export function enabled(plan: Plan, actions: Actions, scope: Scope): Code {
   const body = statements(
     plan,
-    startOfPath({ ...scope, isPrimed: false }, { actions, role: 'action', gives: 'truth', label: ['', ''] }),
+    startOfPath({ ...scope, isPrimed: false }, { actions, role: 'action', gives: 'truth', label: '' }),
   );
   const [, only] = /^yield\* ([^\n]*);$/.exec(withoutMarks(body)) ?? [];
   return { text: callText('ENABLED', [only ?? `(function* () {\n${body}\n})()`]), type: types.boolean };

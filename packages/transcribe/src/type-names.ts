@@ -5,6 +5,9 @@ import { keyOf, type Member, type Type } from './types.js';
 /** A longer record gets a name. */
 const maxInlineLength = 40;
 
+const deservesName = (type: Type): boolean =>
+  type.length > 1 || type.some(({ kind }) => kind === 'record' || kind === 'tuple');
+
 export class TypeNames {
   readonly #candidates: readonly (readonly [string, Type])[];
   readonly #taken = new Set(reservedTypes);
@@ -13,8 +16,6 @@ export class TypeNames {
 
   /** @param sets the definitions of the module that are constant sets, with the types of their elements */
   constructor(sets: readonly (readonly [name: string, element: Type])[], taken: readonly string[]) {
-    const deservesName = (type: Type): boolean =>
-      type.length > 1 || type.some(({ kind }) => kind === 'record' || kind === 'tuple');
     this.#candidates = sets.filter(([, type]) => deservesName(type));
     for (const name of taken) this.#taken.add(name);
   }

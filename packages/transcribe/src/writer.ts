@@ -18,7 +18,7 @@ import { block, declareParameters, returned } from './definitions.js';
 import { expression } from './expression.js';
 import { documentation, layOut } from './layout.js';
 import { freeName, quoted, reservedValues } from './names.js';
-import { enabled, startOfPath, statements } from './statements.js';
+import { enabled, labelOf, startOfPath, statements } from './statements.js';
 import type { Type } from './types.js';
 import * as types from './types.js';
 
@@ -29,6 +29,8 @@ interface WrittenFunction extends ReturnType<FileContext['functionFor']> {
   readonly isCondition: boolean;
   text: string;
 }
+
+const typed = (input: Input): string => `${input}: ${input === 'k' ? 'Constants' : 'State'}`;
 
 export class Writer implements FileContext {
   readonly module: ParametricModule;
@@ -144,7 +146,6 @@ export class Writer implements FileContext {
   #function({ definition, role, name, inputs, isCondition, isConst }: WrittenFunction): string {
     const { body } = definition;
     const [parameters, scope] = declareParameters(definition.parameters, this.scopeOf(body.span));
-    const typed = (input: Input): string => `${input}: ${input === 'k' ? 'Constants' : 'State'}`;
     const signature = `(${list([...inputs.map(typed), ...parameters])})`;
     if (role !== 'value') return this.#generator(definition, role, name + signature, scope);
     const { statements: lets, code } = block(body, scope, isCondition ? writeCondition : writeValue);
@@ -168,10 +169,9 @@ export class Writer implements FileContext {
     const { plan, assigns, gives } = this.#actions.of(definition, role) as Action;
     const names = assigns.map((variable) => quoted(variables[variable] as string));
     const state = assigns.length === variables.length ? 'State' : `Pick<State, ${names.join(' | ')}>`;
-    const label = [
-      quoted(definition.action ?? nextName),
-      `[${definition.parameters.map((local) => scope.names.get(local)?.text).join(', ')}]`,
-    ] as const;
+    const formals = definition.parameters.map(({ name }) => name);
+    const values = definition.parameters.map((local) => (scope.names.get(local) as Code).text);
+    const label = labelOf(definition.action ?? nextName, formals, values);
     const body = statements(plan, startOfPath(scope, { actions: this.#actions, role, gives, label }));
     const result = gives === 'changes' ? state : `Iterable<${gives === 'steps' ? `Step<${state}>` : state}>`;
     return `export function${gives === 'changes' ? '' : '*'} ${head}: ${result} {\n${body}\n}`;

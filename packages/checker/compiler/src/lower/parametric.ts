@@ -154,7 +154,15 @@ function lowerModule(
     }
   const isOperator = (name: string): boolean => scope.names.get(name)?.type !== 'constant';
   return {
-    ...{ name: root, variables, constants, init, next, nextName, skipped, texts, lowering },
+    name: root,
+    variables,
+    constants,
+    init,
+    next,
+    nextName,
+    skipped,
+    texts,
+    lowering,
     modules: [
       ...new Set(
         [...scope.context.instances, scope.context].flatMap(({ scopes }) =>
@@ -196,6 +204,9 @@ function instanceSpecifications(formula: Formula, lowering: Lowering): readonly 
   return initial.length > 0 && steps.length > 0 ? [formula] : [];
 }
 
+const spanOf = (entity: Entity | undefined): unknown =>
+  entity?.type === 'definition' ? entity.definition.span : entity?.type;
+
 function lowerInstance(
   { enters = [], definition, span }: Formula<'call'>,
   { scope, lowering, texts }: { readonly scope: Scope } & Pick<ParametricModule, 'lowering' | 'texts'>,
@@ -213,8 +224,6 @@ function lowerInstance(
     throw refuse('only a named instance of a whole file, without parameters, becomes a refinement');
   const inner = scopeOf(scope, index);
   const constants: Record<string, TlaValue> = {};
-  const spanOf = (entity: Entity | undefined): unknown =>
-    entity?.type === 'definition' ? entity.definition.span : entity?.type;
   for (const [name, entity] of link(modules, instance.module).scope.names) {
     const used = inner.names.get(name);
     if ((entity.type !== 'definition' && entity.type !== 'standard') || spanOf(used) === spanOf(entity))

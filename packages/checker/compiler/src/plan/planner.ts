@@ -154,7 +154,9 @@ function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
   // subformulas, because evaluation may never read the variable.
   if (inEnabled && unassignedReads(planner, [formula], path).length > 0) return false;
   if (!inEnabled && assigned.size === variables.length) return true;
-  const isForReading = planner.replaceCall !== undefined;
+  // A parameter may stand for a variable that is assigned through it.
+  const isForReading =
+    planner.replaceCall !== undefined && unassignedReads(planner, [formula], path).length === 0;
   return [...effects(formula)].every((effect) =>
     effect === 'branches' ? isForReading : assigned.has(effect),
   );
