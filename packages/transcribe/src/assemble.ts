@@ -10,6 +10,7 @@ export interface Parts {
   readonly types: readonly string[];
   /** The shapes of the constants. Their names are also those of types. */
   readonly shapes: readonly string[];
+  readonly mappings: readonly string[];
   readonly specification: string;
 }
 
@@ -21,7 +22,12 @@ function namesIn(code: readonly string[]): Set<string> {
 
 export function assemble(writer: Writer, parts: Parts): string {
   const { name, texts } = writer.module;
-  const used = namesIn([...parts.types, ...writer.functions.map(({ text }) => text), parts.specification]);
+  const used = namesIn([
+    ...parts.types,
+    ...writer.functions.map(({ text }) => text),
+    ...parts.mappings,
+    parts.specification,
+  ]);
   if (!namesIn(parts.shapes).has('boolean')) used.delete('boolean');
   const ordered = orderedOperators.filter((operator) => used.has(operator));
   if (ordered.length > 0) used.add('tlcOrder');
@@ -48,7 +54,7 @@ export function assemble(writer: Writer, parts: Parts): string {
     ...parts.types.filter((text) => text !== '').map((text) => layOut(text)),
     ...(ordered.length > 0 ? [order.join('\n')] : []),
     ...writer.laidOut(),
-    layOut(parts.specification),
+    ...[...parts.mappings, parts.specification].map((text) => layOut(text)),
   ];
   return `${sections.join('\n\n')}\n`;
 }

@@ -60,7 +60,7 @@ export function writeFiles(request: FileRequest): readonly [WrittenFile, ...Writ
   ];
   const refinements = module.refinements.flatMap((refinement) => writeRefinement(refinement, writer, notes));
   const names = nameTypes(writer, refinements);
-  const mappings = refinements.map(({ entry }) => entry());
+  const mappings = refinements.map(({ write }) => write());
   const constants = [...module.constants].filter(([constant]) => writer.constants.has(constant));
   const shapes = constants.map(([{ name }, value]) => property(name, shapeOf(value)));
   const paths = Object.entries(source ?? {}).map(([field, path]) => property(field, quoted(path)));
@@ -73,7 +73,14 @@ export function writeFiles(request: FileRequest): readonly [WrittenFile, ...Writ
     ...behaviour,
     ...(nextName === 'Next' ? [] : [`nextName: ${quoted(nextName)}`]),
     `invariants: ${object(invariants)}`,
-    ...(mappings.length > 0 ? [`refinements: ${object(mappings, true)}`] : []),
+    ...(mappings.length > 0
+      ? [
+          `refinements: ${object(
+            mappings.map(({ entry }) => entry),
+            true,
+          )}`,
+        ]
+      : []),
   ];
   const fields = {
     Constants: constants.map(
@@ -88,6 +95,7 @@ export function writeFiles(request: FileRequest): readonly [WrittenFile, ...Writ
     imports: refinements.map(({ importLine }) => importLine),
     types: [names.declarations.join('\n'), ...records],
     shapes,
+    mappings: mappings.map((mapping) => mapping.text),
     specification: `export const ${exportName} = specification<Constants, State>(${object(table, true)});`,
   });
   const own = {
@@ -101,12 +109,15 @@ export function writeFiles(request: FileRequest): readonly [WrittenFile, ...Writ
 
 interface WrittenRefinement {
   readonly file: WrittenFile;
-  /** The name under which its specification is imported. */
-  readonly alias: string;
+  /** What the import declares. */
+  readonly names: readonly string[];
   readonly importLine: string;
-  /** Writes its entry in the table, once the types have names. */
-  readonly entry: () => string;
+  /** Call it once the types have names. */
+  readonly write: () => WrittenMapping;
 }
+
+/** The entry of a refinement in the table, and its function. */
+type WrittenMapping = Readonly<Record<'entry' | 'text', string>>;
 
 function writeRefinement(
   { name, above, substitutions }: AbstractModule,
@@ -134,13 +145,19 @@ function writeRefinement(
     });
     const alias = writer.takeName(file.exportName);
     const imported = alias === file.exportName ? alias : `${file.exportName} as ${alias}`;
-    const entries = (): readonly string[] => [
-      `above: ${alias}`,
-      `constants: (k) => (${fields(file.constants)})`,
-      `mapping: (k, s) => (${fields(above.variables)})`,
-    ];
-    const importLine = `import { ${imported} } from ${quoted(`./${file.name}`)};`;
-    return [{ file, alias, importLine, entry: () => property(name, object(entries(), true)) }];
+    const [mapping, state] = [writer.takeName(name), `${alias}State`];
+    const importLine = `import { type State as ${state}, ${imported} } from ${quoted(`./${file.name}`)};`;
+    const write = (): WrittenMapping => ({
+      entry: property(
+        name,
+        object(
+          [`above: ${alias}`, `constants: (k) => (${fields(file.constants)})`, `mapping: ${mapping}`],
+          true,
+        ),
+      ),
+      text: `/** The refinement mapping to ${above.name}. */\nexport function ${mapping}(k: Constants, s: State): ${state} {\nreturn ${fields(above.variables)};\n}`,
+    });
+    return [{ file, names: [alias, state], importLine, write }];
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'tla-unsupported') throw error;
     notes.push(`The refinement ${name} is not written, and is checked only on the module: ${error.message}.`);
@@ -159,7 +176,7 @@ function nameTypes(writer: Writer, refinements: readonly WrittenRefinement[]): T
     .map(({ definition, name }) => [name, types.elementOf(writer.flow(definition, 'result'))] as const);
   const names = new TypeNames(
     sets,
-    refinements.map(({ alias }) => alias),
+    refinements.flatMap((refinement) => refinement.names),
   );
   writer.nameOf = (type) => names.of(type);
   writer.settle();

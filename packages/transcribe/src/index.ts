@@ -39,7 +39,6 @@ export async function transcribe(
   const { modules, root, config, file, cfg } = await loadModel(path, {
     cfg: given,
     libraries,
-    translate: true,
   });
   // A mistake in the model gets the checker's message.
   lower(modules, root, config);
