@@ -5,7 +5,6 @@ import {
   buildPlan,
   builtin,
   call,
-  constant,
   contains,
   enclosingLabels,
   labelsIn,
@@ -157,8 +156,10 @@ export class Actions {
     )
       return undefined;
     const parameters = definition.parameters.map(({ name }) => newLocal(lowering, name, 0));
+    // It reads its parameters, so that the call reads what its arguments do.
+    const body: Formula = { op: 'tuple', elements: parameters.map((local) => localUse(local, span)), span };
     const standIn = {
-      ...newDefinition(lowering, definition.name, constant(false, span)),
+      ...newDefinition(lowering, definition.name, body),
       parameters,
       inner: false,
     };

@@ -1,47 +1,89 @@
-// What the values of one model say about the constants: their types, and the shapes that the code can rely on.
+// What the values of one model say about the constants. The code relies on their types, so each type has a shape that
+// rejects the values of another model for which that would be wrong.
 import { isTuple, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { FileContext } from './code.js';
+import { property } from './names.js';
 import type { Type } from './types.js';
 import * as types from './types.js';
 
-export function shapeOf(value: TlaValue): string {
-  if (typeof value !== 'object')
-    return typeof value === 'number' ? 'integer' : typeof value === 'boolean' ? 'boolean' : 'scalar';
-  if (!(value instanceof TlaSet)) return 'anyValue';
-  // The empty set says nothing about the elements.
-  const [only = 'anyValue', another] = new Set(
-    value.elements.filter((item) => !(item instanceof TlaSet && item.size === 0)).map(shapeOf),
-  );
-  return `setOf(${another === undefined ? only : value.elements.every((item) => typeof item !== 'object' && typeof item !== 'boolean') ? 'scalar' : 'anyValue'})`;
+interface Description {
+  readonly type: Type;
+  readonly shape: string;
 }
 
-/** @param given what a refining module substitutes */
-export function addConstants(writer: FileContext, given: ReadonlyMap<string, Type> | undefined): void {
-  const { constants } = writer.module;
-  const owners = [...constants]
+const unknown: Description = { type: types.anyValue, shape: 'anyValue' };
+
+const isEmpty = (value: TlaValue): boolean =>
+  value instanceof TlaSet ? value.size === 0 : isTuple(value) && value.length === 0;
+
+/** @param visit gives the type of a model value, and sees every string too */
+function describe(value: TlaValue, visit: (text: string | symbol) => Type): Description {
+  const all = (values: readonly TlaValue[]): Description => {
+    const parts = values.filter((part) => !isEmpty(part)).map((part) => describe(part, visit));
+    const shapes = new Set(parts.map(({ shape }) => shape));
+    if (shapes.has('scalar')) shapes.delete('integer');
+    const [shape, another] = shapes;
+    const fitsEmpty = (part: TlaValue): boolean =>
+      shape?.startsWith(part instanceof TlaSet ? 'setOf' : 'sequenceOf') === true;
+    if (shape === undefined || another !== undefined || !values.filter(isEmpty).every(fitsEmpty))
+      return unknown;
+    return { type: types.join(...parts.map(({ type }) => type)), shape };
+  };
+  if (typeof value === 'boolean') return { type: types.boolean, shape: 'boolean' };
+  if (typeof value === 'string' || typeof value === 'symbol') return { type: visit(value), shape: 'scalar' };
+  if (typeof value !== 'object') return { type: types.number, shape: 'integer' };
+  if (value instanceof TlaFunction) {
+    const [domain, range] = [all(value.domain), all(value.values)];
+    return {
+      type: types.functionOf(domain.type, range.type),
+      shape: `functionOf(${domain.shape}, ${range.shape})`,
+    };
+  }
+  if (value instanceof TlaSet || isTuple(value)) {
+    const { type, shape } = all([...value]);
+    const kind = value instanceof TlaSet ? 'setOf' : 'sequenceOf';
+    return { type: types[kind](type), shape: `${kind}(${shape})` };
+  }
+  const names = Object.keys(value);
+  names.forEach(visit);
+  const fields = Object.values(value).map((field) => describe(field, visit));
+  const shapes = fields.map(({ shape }, index) => property(names[index] as string, shape));
+  return {
+    type: types.recordOf(
+      names,
+      fields.map(({ type }) => type),
+    ),
+    shape: `recordOf({ ${shapes.join(', ')} })`,
+  };
+}
+
+/**
+ * Gives the constants their types.
+ *
+ * @param given what a refining module substitutes
+ * @returns their shapes, by name
+ */
+export function addConstants(
+  file: FileContext,
+  given: ReadonlyMap<string, Type> | undefined,
+): ReadonlyMap<string, string> {
+  const { constants } = file.module;
+  const sets = [...constants]
     .flatMap(([{ name }, value]) => (value instanceof TlaSet ? [{ name, value }] : []))
     .toSorted((a, b) => b.value.size - a.value.size);
-  const ownerOf = (value: symbol): string | undefined => owners.find((owner) => owner.value.has(value))?.name;
-  const addStrings = (value: TlaValue): void => {
-    if (typeof value === 'string' || typeof value === 'symbol')
-      writer.strings.add(typeof value === 'string' ? value : nameOf(value));
-    else if (value instanceof TlaFunction) [...value.domain, ...value.values].forEach(addStrings);
-    else if (typeof value === 'object')
-      (value instanceof TlaSet || isTuple(value) ? [...value] : Object.entries(value).flat()).forEach(
-        addStrings,
-      );
+  const visit = (value: string | symbol): Type => {
+    file.strings.add(typeof value === 'string' ? value : nameOf(value));
+    if (typeof value === 'string') return types.string;
+    const owner = sets.find((set) => set.value.has(value))?.name;
+    const name = owner ?? [...constants].find(([, other]) => other === value)?.[0].name;
+    return [{ kind: 'model', parts: [], ...(name !== undefined && { name, isSingle: owner === undefined }) }];
   };
+  const shapes = new Map<string, string>();
   for (const [constant, value] of constants) {
-    const isSingle = typeof value === 'symbol' && ownerOf(value) === undefined;
-    const type: Type = isSingle
-      ? [{ kind: 'model', name: constant.name, isSingle, parts: [] }]
-      : types.typeOfValue(value, ownerOf);
+    const { type, shape } = describe(value, visit);
     const substituted = given?.get(constant.name) ?? types.never;
-    writer.flow(
-      constant,
-      'result',
-      types.isSubtype(substituted, type) ? type : types.join(type, substituted),
-    );
-    addStrings(value);
+    file.flow(constant, 'result', types.isSubtype(substituted, type) ? type : types.join(type, substituted));
+    shapes.set(constant.name, shape);
   }
+  return shapes;
 }

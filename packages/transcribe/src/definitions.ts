@@ -181,12 +181,13 @@ const isField = (part: Formula): boolean =>
   part.argument.op === 'constant' &&
   typeof part.argument.value === 'string';
 
+/** Whether a formula may fail although its operands have the types that it needs. A called function may assume a type. */
 const mayFail = (formula: Formula): boolean =>
-  contains(formula, (part) =>
-    part.op === 'builtin'
-      ? !totalOperators.has(part.name)
-      : ['apply', 'except', 'choose', 'case'].includes(part.op) && !isField(part),
-  );
+  contains(formula, (part) => {
+    if (part.op === 'call') return part.arguments.length > 0;
+    if (part.op === 'builtin') return !totalOperators.has(part.name);
+    return ['apply', 'except', 'choose', 'case', 'operator', 'enabled'].includes(part.op) && !isField(part);
+  });
 
 /** TLA+ evaluates a definition only where it is used. One that may fail elsewhere waits for that. */
 export function declarations<S extends Scope>(
@@ -197,14 +198,11 @@ export function declarations<S extends Scope>(
   const { file } = outer;
   const { facts } = file.module.lowering;
   const definitions = all.filter((definition) => !isInlined(definition, outer));
-  const isEager = (definition: Definition): boolean =>
-    !facts.isRecursive(definition) &&
-    (!mayFail(definition.body) || users.some((user) => facts.strictDependencies(user).has(definition)));
   let scope = outer;
   const names = definitions.map((definition) => {
     const [name, inner] = declare(scope, definition.name);
     scope = bind(inner, definition, {
-      text: definition.parameters.length > 0 || isEager(definition) ? name : `${name}()`,
+      text: definition.parameters.length > 0 ? name : `${name}()`,
       type: types.never,
     });
     return name;
@@ -213,8 +211,13 @@ export function declarations<S extends Scope>(
     const { parameters, body } = definition;
     const resultOf = ({ type }: Code): string => file.nameOf(file.flow(definition, 'result', type));
     const start = `${mark(body.span, scope)}const ${names[index]}`;
-    if (parameters.length === 0 && isEager(definition)) {
-      const code = writeValue(body, scope);
+    const isNeeded = users.some((user) => facts.strictDependencies(user).has(definition));
+    const isCandidate =
+      parameters.length === 0 && !facts.isRecursive(definition) && (isNeeded || !mayFail(body));
+    const code = isCandidate ? writeValue(body, scope) : undefined;
+    // An assertion, here or in a definition that this one calls, stands for a guard that may come later.
+    if (code !== undefined && (isNeeded || !/ as |\b\w+\((?:|k?,?\s?s)\)/.test(code.text))) {
+      scope = bind(scope, definition, { text: names[index] as string, type: types.never });
       const result = resultOf(code);
       const isInferred =
         ['call', 'apply', 'choose', 'filter'].includes(body.op) && result === file.nameOf(code.type);

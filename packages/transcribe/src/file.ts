@@ -5,7 +5,7 @@ import { InputError } from '@synod/tla';
 import { Actions } from './actions.js';
 import { assemble } from './assemble.js';
 import { type Code, list, refusal, writeValue } from './code.js';
-import { addConstants, shapeOf } from './constants.js';
+import { addConstants } from './constants.js';
 import { property, quoted } from './names.js';
 import { addBounds, conditions, definitionOf, obstacleIn, reference } from './roots.js';
 import { objectType, TypeNames } from './type-names.js';
@@ -47,7 +47,7 @@ export function writeFiles(request: FileRequest): readonly [WrittenFile, ...Writ
   const roots = { initial: definitionOf(init, 'Init', module), action: definitionOf(next, 'Next', module) };
   for (const role of ['initial', 'action'] as const) actions.addRoot(roots[role], role);
   const exportName = writer.takeName(module.name);
-  addConstants(writer, given);
+  const shapeOf = addConstants(writer, given);
   // The invariants bound the types of the variables, so they come before any assignment.
   const invariants = conditions(module.invariants, ['k', 's'], writer, notes);
   const assumptions = conditions(module.assumptions, ['k'], writer, notes);
@@ -62,7 +62,7 @@ export function writeFiles(request: FileRequest): readonly [WrittenFile, ...Writ
   const names = nameTypes(writer, refinements);
   const mappings = refinements.map(({ write }) => write());
   const constants = [...module.constants].filter(([constant]) => writer.constants.has(constant));
-  const shapes = constants.map(([{ name }, value]) => property(name, shapeOf(value)));
+  const shapes = constants.map(([{ name }]) => property(name, shapeOf.get(name) as string));
   const paths = Object.entries(source ?? {}).map(([field, path]) => property(field, quoted(path)));
   const table = [
     property('name', quoted(module.name)),
@@ -155,7 +155,7 @@ function writeRefinement(
           true,
         ),
       ),
-      text: `/** The refinement mapping to ${above.name}. */\nexport function ${mapping}(k: Constants, s: State): ${state} {\nreturn ${fields(above.variables)};\n}`,
+      text: `/** The state of ${above.name} that a state stands for. */\nexport function ${mapping}(k: Constants, s: State): ${state} {\nreturn ${fields(above.variables)};\n}`,
     });
     return [{ file, names: [alias, state], importLine, write }];
   } catch (error) {

@@ -82,10 +82,17 @@ function withQuotes(lines: readonly Line[], { module, span }: Source): string {
   });
   const margin = Math.min(...texts.filter((text) => text !== '').map((text) => text.search(/\S/)));
   const marked = [...new Set(lines.flatMap(({ quoted }) => quoted))].toSorted((a, b) => a - b);
+  const isComment = (line: number): boolean =>
+    line > first && line < endLine && module.code[line - 1]?.trim() === '';
+  /** The first of the comment lines above a line. They belong to that line, and go above its code. */
+  const startOf = (line: number): number => (isComment(line - 1) ? startOf(line - 1) : line);
+  const textsOf = (from: number, to: number): readonly string[] =>
+    texts.slice(from - first, to - first).filter((text) => text !== '');
   const quotesOf = (line: number): readonly string[] => {
     const index = marked.indexOf(line);
-    const own = texts.slice(index === 0 ? 0 : line - first, (marked[index + 1] ?? Infinity) - first);
-    return own.filter((text) => text !== '').map((text) => `// ${text.slice(margin)}`);
+    return textsOf(index === 0 ? first : line, startOf(marked[index + 1] ?? endLine + 1)).map(
+      (text) => `// ${text.slice(margin)}`,
+    );
   };
   const output: string[] = [];
   const waiting: string[] = [];
@@ -96,6 +103,12 @@ function withQuotes(lines: readonly Line[], { module, span }: Source): string {
     const fresh = [...new Set(quoted)].filter((line) => !latest.includes(line));
     if (fresh.length > 0 || index === lines.length - 1) flush();
     if (quoted.length > 0) latest = quoted;
+    const comments = fresh.flatMap((line) => (line === marked[0] ? [] : textsOf(startOf(line), line)));
+    output.push(
+      ...comments.map(
+        (text) => `${/^ */.exec(code)?.[0]}// ${text.replaceAll(/^\s*(?:\\\*|\(\*)?\s*|\s*\*\)$/g, '')}`,
+      ),
+    );
     waiting.push(...fresh.flatMap(quotesOf));
     output.push(waiting.length === 0 ? code : `${code.padEnd(codeWidth + 1)} ${waiting.shift()}`);
   }

@@ -4,7 +4,9 @@ const words = (text: string): readonly string[] => text.split(' ');
 
 /** What generated code may import, by entry point. */
 export const imports: Readonly<Record<string, readonly string[]>> = {
-  'synod/spec': words('anyValue boolean integer scalar setOf specification Step steps UNCHANGED'),
+  'synod/spec': words(
+    'anyValue boolean functionOf integer recordOf scalar sequenceOf setOf specification Step steps UNCHANGED',
+  ),
   'synod/tla': words(
     'Append Assert at BOOLEAN concat difference div DOMAIN ENABLED equal except excluding exists fail filter forAll functionOn functions Head ' +
       'implies including Int intersection interval IsABag IsFiniteSet isSubset kSubset lazy Len map mapping merge mod ModelValue Nat once ' +
@@ -36,7 +38,7 @@ export const reservedValues: readonly string[] = [
 export const reservedTypes: readonly string[] = [
   ...reservedValues,
   ...words(
-    'any as bigint Constants Iterable keyof never number object Pick readonly State string symbol unknown',
+    'any as bigint Constants Iterable keyof never number object Omit Pick readonly State string symbol unknown',
   ),
 ];
 

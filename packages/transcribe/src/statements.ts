@@ -37,7 +37,7 @@ export interface Path extends Scope {
   readonly pending: readonly Definition[];
   /** The properties of the new state. */
   readonly entries: readonly string[];
-  readonly unchanged: readonly number[];
+  readonly unchanged: readonly { readonly variable: number; readonly mark: string }[];
   readonly values: ReadonlyMap<number, Code>;
   /** The action and the parameters for `steps`, or the name of a step that has the label. */
   readonly label: readonly [string, string] | string;
@@ -145,7 +145,12 @@ function withValues(
   const { variables } = path.file.module;
   const values = new Map([...path.values, ...added]);
   const building: StateAccess = {
-    read: (variable) => values.get(variable) as Code,
+    read(variable) {
+      const code = values.get(variable);
+      if (code === undefined || code.text === '')
+        throw new Error(`the value of ${variables[variable]} was not kept`);
+      return code;
+    },
     whole() {
       const known = [...values]
         .filter(([, { text }]) => text !== '')
@@ -169,7 +174,7 @@ function assignment({ variable, value, next, span }: Plan<'assign'>, path: Path)
   if (path.role === 'action' && value.op === 'variable' && value.index === variable)
     return statements(next, {
       ...withValues(path, [[variable, write(value, path)]], undefined),
-      unchanged: [...path.unchanged, variable],
+      unchanged: [...path.unchanged, { variable, mark: mark(span, path) }],
     });
   const written = writeValue(value, path);
   const bound = file.flow(file.module, `bound ${variable}`);
@@ -256,8 +261,11 @@ function callOf({ call, action, isLabel }: KeptCall, assignments: Plan, outer: P
 
 /** The properties of the new state so far. */
 function entriesOf({ entries, unchanged, now, file }: Path): readonly string[] {
-  const names = unchanged.map((variable) => quoted(file.module.variables[variable] as string));
-  return names.length === 0 ? entries : [...entries, `...${callText('UNCHANGED', [now.whole(), ...names])}`];
+  const names = unchanged.map(({ variable }) => quoted(file.module.variables[variable] as string));
+  const marks = [...new Set(unchanged.map((one) => one.mark))].join('');
+  return names.length === 0
+    ? entries
+    : [...entries, `${marks}...${callText('UNCHANGED', [now.whole(), ...names])}`];
 }
 
 const objectOf = (entries: readonly string[]): string =>

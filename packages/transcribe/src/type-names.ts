@@ -8,6 +8,9 @@ const maxInlineLength = 40;
 const deservesName = (type: Type): boolean =>
   type.length > 1 || type.some(({ kind }) => kind === 'record' || kind === 'tuple');
 
+const isTag = ([only, another]: Type): boolean =>
+  another === undefined && (only?.kind === 'string' ? only.name !== undefined : only?.isSingle === true);
+
 export class TypeNames {
   readonly #candidates: readonly (readonly [string, Type])[];
   readonly #taken = new Set(reservedTypes);
@@ -65,9 +68,7 @@ export class TypeNames {
     if (kind !== 'record' || text.length <= maxInlineLength) return text;
     const [owner = ''] =
       this.#candidates.find(([, members]) => members.some((other) => keyOf([other]) === key)) ?? [];
-    const tag = parts.find(
-      (part) => part.length === 1 && part[0]?.kind === 'string' && part[0].name !== undefined,
-    )?.[0]?.name;
+    const tag = parts.find(isTag)?.[0]?.name;
     const description = capitalized(tag ?? fields.slice(0, 2).join(' '));
     return this.#declare(
       key,

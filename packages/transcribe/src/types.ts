@@ -1,6 +1,5 @@
 // The types of values, as unions. A type includes every representation that its values can have at run time, so the code
 // may rely on it: `m.bal` is written only for what is always a plain object.
-import { isTuple, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 
 /** A union. It is empty for an expression that is never evaluated. */
 export type Type = readonly Member[];
@@ -166,22 +165,3 @@ export const domainOf = (type: Type): Type =>
     if (member.kind === 'record') return string;
     return isMapping(member) && member.parts.some(({ length }) => length > 0) ? number : never;
   });
-
-/** The type of a constant, from its value in one model. @param nameOf gives the constant that a model value belongs to */
-export function typeOfValue(value: TlaValue, nameOf: (value: symbol) => string | undefined): Type {
-  const all = (values: readonly TlaValue[]): Type =>
-    values.length === 0 ? anyValue : join(...values.map((item) => typeOfValue(item, nameOf)));
-  if (typeof value === 'symbol')
-    return [
-      { kind: 'model', parts: [], ...(nameOf(value) !== undefined && { name: nameOf(value) as string }) },
-    ];
-  if (typeof value !== 'object')
-    return typeof value === 'string' ? string : typeof value === 'boolean' ? boolean : number;
-  if (value instanceof TlaSet) return setOf(value.size === 0 ? never : all(value.elements));
-  if (value instanceof TlaFunction) return functionOf(all(value.domain), all(value.values));
-  if (isTuple(value)) return sequenceOf(value.length === 0 ? never : all(value));
-  return recordOf(
-    Object.keys(value),
-    Object.values(value).map((field) => all([field])),
-  );
-}

@@ -167,8 +167,9 @@ export class Writer implements FileContext {
   #generator(definition: Definition, role: Exclude<Role, 'value'>, head: string, scope: Scope): string {
     const { variables, nextName } = this.module;
     const { plan, assigns, gives } = this.#actions.of(definition, role) as Action;
-    const names = assigns.map((variable) => quoted(variables[variable] as string));
-    const state = assigns.length === variables.length ? 'State' : `Pick<State, ${names.join(' | ')}>`;
+    const isMost = assigns.length > variables.length / 2;
+    const names = variables.filter((_, variable) => assigns.includes(variable) !== isMost).map(quoted);
+    const state = names.length === 0 ? 'State' : `${isMost ? 'Omit' : 'Pick'}<State, ${names.join(' | ')}>`;
     const formals = definition.parameters.map(({ name }) => name);
     const values = definition.parameters.map((local) => (scope.names.get(local) as Code).text);
     const label = labelOf(definition.action ?? nextName, formals, values);

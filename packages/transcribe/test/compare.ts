@@ -32,6 +32,11 @@ export async function compare(modules: Record<string, string>, cfg: string) {
   const dir = writeFiles({ ...Object.fromEntries(texts), [`${root}.cfg`]: cfg });
   const file = join(dir, `${root}.tla`);
   const written = await transcribe(file, { out: dir });
-  const report = await checkTranscription(load(written)[written.exportName] as spec.Specification, file);
-  return { ...written, report, code: written.files[0]?.text ?? '' };
+  const [{ name = '', text: code = '' } = {}, ...others] = written.files;
+  /** Compares the code after an edit. */
+  const edited = (before: string, after: string) => {
+    const files = [{ name, text: code.replace(before, after) }, ...others];
+    return checkTranscription(load({ files })[written.exportName] as spec.Specification, file);
+  };
+  return { ...written, code, edited, report: await edited('', '') };
 }

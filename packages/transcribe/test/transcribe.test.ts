@@ -1,5 +1,6 @@
+import { mapping } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { compare } from './compare.js';
+import { compare, load } from './compare.js';
 
 const tla = String.raw;
 const moduleOf = (name: string, body: string) =>
@@ -53,6 +54,17 @@ Next == Inc(x) /\ y' \in 0..1 /\ Sum' < 3`,
     'assigns different variables in the branches of a helper',
     tla`One == x' = 1 \/ (x' = 0 /\ y' = 1)
 Next == One /\ y' \in {0, 1}`,
+  ],
+  [
+    'passes a new value to a helper',
+    tla`Put(S) == y' = Cardinality(S)
+New == x' + 1
+Next == x < 2 /\ x' = x + 1 /\ (Put({x', 1}) \/ Put({New, 2}))`,
+  ],
+  [
+    'defines a value before its guard',
+    tla`Size(m) == LET n == Len(m.log) IN IF m.t = "a" THEN n ELSE 0
+Next == \E m \in {[t |-> "a", log |-> <<1>>], [t |-> "b"]} : x' = Size(m) /\ y' = y`,
   ],
   [
     'assigns through a parameter',
@@ -113,6 +125,32 @@ it('writes types, comments and arguments that a reader expects', async () => {
     ]),
   );
   expect(code).not.toMatch(/41|\bany\b/);
+});
+
+it('rejects the constants of another model if the code relies on their types', async () => {
+  const body = tla`CONSTANT F
+VARIABLE x
+MCF == [i \in {0, 1} |-> 1]
+Init == x = 0
+Next == F[0] = F[1] /\ x' = 1 - x`;
+  const { M } = load(await model(body, 'CONSTANT F <- MCF'));
+  expect(() => M?.constants({ F: [2, 3] })).not.toThrow();
+  expect(() => M?.constants({ F: mapping([[0, [1]]]) })).toThrow(
+    'the constant F of M must be a function that maps',
+  );
+});
+
+it('lists the steps beyond a constraint, and rejects other names for parameters', async () => {
+  const body = tla`VARIABLE x
+Init == x = 0
+Add(a, b) == x' = x + a - b
+Next == Add(2, 1)
+Small == x < 3`;
+  const written = await model(body, 'CONSTRAINT Small');
+  expect(written.report.text).toMatch(/conforms to .*not checked: the steps that violate Small/s);
+  expect((await written.edited('{ a: 2, b: 1 }', '{ b: 2, a: 1 }')).text).toContain(
+    'but the module names them a, b',
+  );
 });
 
 it('writes a checked instance as a second file and a mapping', async () => {

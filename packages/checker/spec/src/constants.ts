@@ -1,4 +1,4 @@
-import { InputError, isTuple, key, set, TlaSet, type TlaValue } from '@synod/tla';
+import { at, DOMAIN, InputError, isTuple, key, set, type TlaRecord, TlaSet, type TlaValue } from '@synod/tla';
 
 /** The expected type of a constant. */
 export interface Shape {
@@ -29,6 +29,39 @@ export function setOf(element: Shape): Shape {
     what: `a set in which each element is ${element.what}`,
     fits: (value) => value instanceof TlaSet && value.elements.every(element.fits),
     element,
+  };
+}
+
+/** An array whose elements all have the given shape. */
+export function sequenceOf(element: Shape): Shape {
+  return {
+    what: `a sequence in which each element is ${element.what}`,
+    fits: (value) => isTuple(value) && value.every(element.fits),
+  };
+}
+
+/** A function in any representation, whose arguments and values have the given shapes. */
+export function functionOf(argument: Shape, result: Shape): Shape {
+  return {
+    what: `a function that maps ${argument.what} to ${result.what}`,
+    fits(value) {
+      if (typeof value !== 'object' || value instanceof TlaSet) return false;
+      return DOMAIN<TlaValue>(value).every((x) => argument.fits(x) && result.fits(at<TlaValue>(value, x)));
+    },
+  };
+}
+
+/** A plain object with exactly these fields. */
+export function recordOf(fields: { readonly [name: string]: Shape }): Shape {
+  const entries = Object.entries(fields);
+  return {
+    what: `a record in which ${entries.map(([name, { what }]) => `${name} is ${what}`).join(', and ')}`,
+    fits: (value) =>
+      value.constructor === Object &&
+      Object.keys(value).length === entries.length &&
+      entries.every(
+        ([name, { fits }]) => Object.hasOwn(value as object, name) && fits(at(value as TlaRecord, name)),
+      ),
   };
 }
 

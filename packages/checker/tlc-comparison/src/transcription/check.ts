@@ -5,7 +5,7 @@ import { syntaxWarnings, withSearchEngine } from '@synod/compiler/internal';
 import type { Specification, StateGraph, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
 import { type FileReference, openSpecification, pathOf } from '@synod/state-space/node/internal';
-import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { type Config, formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import {
   asksForDeadlock,
@@ -33,6 +33,7 @@ import {
   type Omission,
 } from './common-operators.js';
 import { applyConstraints, type ComparisonSides, loadComparisonSides } from './open-sides.js';
+import { assertParameterNames } from './parameter-names.js';
 import {
   type ComparisonResult,
   createReport,
@@ -129,6 +130,7 @@ async function compare(
   const { divergences: found, conforms: _, ...compared } = verdict;
   const skipsTable = found.length > 0 || options.trustsActions === true;
   const divergences = skipsTable ? found : tableDivergences(sides, expected.graph);
+  if (!skipsTable) assertParameterNames(system, sides.engine);
   const failsOnDeadlock = tlc !== undefined || asksForDeadlock(sides.spec.config);
   const deadlocks = failsOnDeadlock ? (compiled.deadlocks ?? []) : [];
   const violations = tlc === undefined ? [...compiled.broken, ...deadlocks] : deadlocks;
@@ -148,6 +150,7 @@ async function compare(
   );
   if (compared.steps === 0 && !sides.startsAnywhere)
     checklist.remark(graphComparison, 'no-steps', 'the model has no transitions');
+  if (tlc === undefined) listConstraints(checklist, sides.parsed.config);
   for (const name of exported?.missing ?? []) checklist.remark({ kind: 'operator', name }, 'not-in-module');
   const omissions = common === undefined ? [] : listOmissions(sides, common, except, isDeclared);
   decideOmissions(checklist, omissions, except);
@@ -162,6 +165,13 @@ async function compare(
     tlc: withTlc,
     warnings: syntaxWarnings(sides.spec.modules),
   };
+}
+
+/** Both sides lose the steps that leave the model, so the code may be wrong there. */
+function listConstraints(checklist: Checklist, { constraints, actionConstraints }: Config): void {
+  const names = [...constraints, ...actionConstraints].join(', ');
+  if (names !== '')
+    checklist.remark({ kind: 'comparison', name: `the steps that violate ${names}` }, 'excluded');
 }
 
 function decideOmissions(
