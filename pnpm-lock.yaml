@@ -903,12 +903,21 @@ importers:
       '@synod/conformance':
         specifier: workspace:*
         version: link:../checker/conformance
+      '@synod/consensus':
+        specifier: workspace:*
+        version: link:../consensus
+      '@synod/paxos':
+        specifier: workspace:*
+        version: link:../paxos
       '@synod/spec':
         specifier: workspace:*
         version: link:../checker/spec
       '@synod/testing':
         specifier: workspace:*
         version: link:../shared/testing
+      '@synod/voting':
+        specifier: workspace:*
+        version: link:../voting
 
   packages/validate:
     dependencies:

@@ -41,8 +41,9 @@ function describe(value: TlaValue, visit: (text: string | symbol) => Type): Desc
   }
   if (value instanceof TlaSet || isTuple(value)) {
     const { type, shape } = all([...value]);
-    const kind = value instanceof TlaSet ? 'setOf' : 'sequenceOf';
-    return { type: types[kind](type), shape: `${kind}(${shape})` };
+    return value instanceof TlaSet
+      ? { type: types.setOf(type), shape: `setOf(${shape})` }
+      : { type: types.sequenceOf(type), shape: `sequenceOf(${shape})` };
   }
   const names = Object.keys(value);
   names.forEach(visit);

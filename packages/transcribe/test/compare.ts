@@ -32,7 +32,7 @@ export async function compare(modules: Record<string, string>, cfg: string) {
   const dir = writeFiles({ ...Object.fromEntries(texts), [`${root}.cfg`]: cfg });
   const file = join(dir, `${root}.tla`);
   const written = await transcribe(file, { out: dir });
-  const [{ name = '', text: code = '' } = {}, ...others] = written.files;
+  const [{ name, text: code }, ...others] = written.files;
   /** Compares the code after an edit. */
   const edited = (before: string, after: string) => {
     const files = [{ name, text: code.replace(before, after) }, ...others];

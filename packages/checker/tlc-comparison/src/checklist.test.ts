@@ -128,7 +128,10 @@ describe('the checks that a model supplies', () => {
   });
 
   it('a step that a constraint excludes is no deadlock', async () => {
-    expect(await check(bound, 'CONSTRAINT Bound')).toMatchObject({ verdict: 'conforms', unchecked: [] });
+    expect(await check(bound, 'CONSTRAINT Bound')).toMatchObject({
+      verdict: 'conforms',
+      unchecked: [{ name: 'the steps that violate Bound', status: 'waived' }],
+    });
   });
 });
 

@@ -180,19 +180,20 @@ function lowerModule(
     overrides: config.substitutions.flatMap(({ constant: name, operator }) =>
       isOperator(operator) ? `${name} <- ${operator}` : [],
     ),
-    sourceOf(definition) {
-      const [entity] = [...lowering.known].find(([, known]) => known === definition) ?? [];
-      if (
-        entity === undefined ||
-        !('scope' in entity) ||
-        !('definition' in entity) ||
-        entity.standsFor !== undefined
-      )
-        return undefined;
-      const { module } = entity.scope;
-      return { module, unit: module.units.find(({ span }) => span === entity.definition.span) };
-    },
+    sourceOf: (definition) => sourceOf(definition, lowering),
   };
+}
+
+function sourceOf(definition: Definition, { known }: Lowering): ReturnType<ParametricModule['sourceOf']> {
+  const [entity] = [...known].find(([, other]) => other === definition) ?? [];
+  if (
+    entity === undefined ||
+    !('scope' in entity && 'definition' in entity) ||
+    entity.standsFor !== undefined
+  )
+    return undefined;
+  const { module } = entity.scope;
+  return { module, unit: module.units.find(({ span }) => span === entity.definition.span) };
 }
 
 /** The conjuncts of a property that are whole specifications of instances. */

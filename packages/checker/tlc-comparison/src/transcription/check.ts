@@ -107,11 +107,7 @@ async function compare(
     exposesMappings: tlc === undefined,
     source,
   });
-  const { variables } = sides.system;
-  if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
-    const message = `the export has the variables ${tlc.graph.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
-    throw new InputError('other-variables', message, { file });
-  }
+  if (tlc !== undefined) assertSameVariables(tlc.graph, sides.system, file);
   // Compare the operators that both specifications define or, given a TLC export, every operator that TLC evaluated.
   const common = tlc ? undefined : commonOperators(sides.system, sides.parsed.lowered, new Set(except));
   const exported = tlc && exportedOperators(sides.system, tlc.operators.signatures, sides.parsed);
@@ -165,6 +161,12 @@ async function compare(
     tlc: withTlc,
     warnings: syntaxWarnings(sides.spec.modules),
   };
+}
+
+function assertSameVariables(exported: StateGraph, { variables }: TransitionSystem, file: string): void {
+  if (exported.variables.join() === variables.join()) return;
+  const message = `the export has the variables ${exported.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
+  throw new InputError('other-variables', message, { file });
 }
 
 /** Both sides lose the steps that leave the model, so the code may be wrong there. */
