@@ -52,9 +52,13 @@ export const isAnyValue = (type: Type): boolean => type[0]?.kind === 'value';
 export const fieldOf = ({ fields, parts }: Member, name: string): Type | undefined =>
   parts[fields?.indexOf(name) ?? -1];
 
+const shapes = new WeakMap<Member, string>();
+
 /** A union has one member for each of these. */
-const shapeOf = ({ kind, name, fields, parts }: Member): string =>
-  JSON.stringify([kind, name, fields?.toSorted(), parts.length]);
+const shapeOf = (member: Member): string =>
+  shapes.getOrInsertComputed(member, ({ kind, name, fields, parts }) =>
+    JSON.stringify([kind, name, fields?.toSorted(), parts.length]),
+  );
 
 /** The parts of `other`, which has the same shape, in the order of those of `member`. */
 const alignedParts = ({ fields }: Member, other: Member): readonly Type[] =>
@@ -91,11 +95,16 @@ export function join(...types: readonly Type[]): Type {
   });
 }
 
-/** Values may nest without end, as trees do, so a type gives up below this depth. */
-export function truncate(type: Type, depth = 6): Type {
+function cut(type: Type, depth: number): Type {
   if (type.every(({ parts }) => parts.length === 0)) return type;
   if (depth === 0) return anyValue;
-  return type.map((member) => ({ ...member, parts: member.parts.map((part) => truncate(part, depth - 1)) }));
+  return type.map((member) => ({ ...member, parts: member.parts.map((part) => cut(part, depth - 1)) }));
+}
+
+/** Values may nest without end, as trees do, so a type gives up below some depth. Messages that hold messages are wide too. */
+export function truncate(type: Type, depth = 6): Type {
+  const result = cut(type, depth);
+  return depth > 2 && keyOf(result).length > 10_000 ? truncate(result, depth - 1) : result;
 }
 
 /** Whether TypeScript can assign the one to the other. It does not tell model values apart. */
