@@ -63,8 +63,10 @@ export { evaluatedFormulas, isRecordSource, usedBuiltins, usedConstants } from '
 export { loadEngine } from './load-program.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { lower } from './lower/model.js';
+export { type OpenModule, withOpenConstants } from './lower/open-constants.js';
 export { type AbstractModule, lowerParametric, type ParametricModule } from './lower/parametric.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
+export { stringsInTlcOrder } from './lower/string-order.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
 export { linesOf, parsedRange, placeOf, subexpressions, syntaxWarnings } from './parse/syntax.js';

@@ -2,24 +2,18 @@
 import { type Config, InputError, parseConfig, type TlaValue } from '@synod/tla';
 import { bindInternTable } from '../codegen/run.js';
 import { compileQuery } from '../explain/query.js';
-import { call, constant, type Definition, type Formula, newDefinition } from '../ir/formula.js';
+import type { Definition, Formula } from '../ir/formula.js';
 import type { Named } from '../ir/model.js';
-import { type Expression, type Module, placeOf, startOf, type Unit } from '../parse/syntax.js';
-import { liftDefinition, link } from '../resolve/link.js';
+import { type Module, placeOf, type Unit } from '../parse/syntax.js';
+import { link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import {
-  callOf,
-  type DefinitionEntity,
-  type Entity,
-  type InstanceContext,
-  type Scope,
-} from '../resolve/scope.js';
+import type { Entity, InstanceContext, Scope } from '../resolve/scope.js';
 import { toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
-import { createLowering, type Environment, type Lowering, moduleEnvironment } from './environment.js';
-import { lowerDefinition, lowerExpression } from './expression.js';
-import { behaviourSpecification, namedLowerer, prepareLowering } from './model.js';
-import { type Specification, splitProperty, splitSpecification } from './specification.js';
+import type { Lowering } from './environment.js';
+import { namedLowerer, prepareLowering } from './model.js';
+import { lowerName, withOpenConstants } from './open-constants.js';
+import { type Specification, splitProperty } from './specification.js';
 
 export interface ParametricModule extends Omit<Specification, 'fairness' | 'warnings'> {
   readonly name: string;
@@ -90,32 +84,6 @@ function scopeOf(root: Scope, instance: number | undefined): Scope {
   return context?.scopes.get(context.instance.module) ?? root;
 }
 
-function lowerName(name: string, scope: Scope, lowering: Lowering): Formula {
-  return lowerExpression(
-    callOf(name, [], startOf(scope.module.file, name)),
-    moduleEnvironment(lowering, scope),
-  );
-}
-
-/** The native operators that are only faster than their definitions. Other definitions may be placeholders. */
-const definedOperators: ReadonlySet<string> = new Set(['AntiFunction', 'Injection', 'choose', 'shiftR']);
-
-function withLibraryDefinitions(expression: Expression, env: Environment): Formula {
-  const formula = lowerExpression(expression, env);
-  if (formula.op !== 'builtin' || !definedOperators.has(formula.name)) return formula;
-  for (const owner of env.scope.context.builtIn.values())
-    for (const unit of owner.module.units)
-      if (unit.type === 'definition' && unit.name === formula.name) {
-        const entity = libraryEntities
-          .getOrInsertComputed(owner, () => new Map())
-          .getOrInsertComputed(unit.name, () => liftDefinition(unit, owner));
-        return call(lowerDefinition(entity, env.lowering), formula.span, formula.arguments);
-      }
-  return formula;
-}
-
-const libraryEntities = new WeakMap<Scope, Map<string, DefinitionEntity>>();
-
 function lowerModule(
   modules: Modules,
   root: string,
@@ -123,23 +91,11 @@ function lowerModule(
   evaluate: Evaluate,
   texts: readonly string[],
 ): ParametricModule {
-  const linked = link(modules, root, config);
-  const { scope, variables } = linked;
-  const lowering = createLowering(new Map(), scope, withLibraryDefinitions);
-  const constants = new Map<Definition, TlaValue>();
-  for (const entity of linked.constants) {
-    const { name, arity, span } = entity;
-    if (arity > 0)
-      throw new InputError('tla-unsupported', `its constant ${name} is an operator`, placeOf(span));
-    const definition = { ...newDefinition(lowering, name, constant(false, span)), inner: false };
-    lowering.known.set(entity, definition);
-    constants.set(definition, evaluate(name));
-  }
+  const opened = withOpenConstants(modules, root, config);
+  const { scope, variables, lowering } = opened;
+  const constants = new Map(Array.from(opened.constants, (one) => [one, evaluate(one.name)]));
   const lowerNamed = namedLowerer(scope, config, lowering);
-  const formula =
-    config.specification === undefined ? undefined : lowerNamed(config.specification, 'SPECIFICATION');
-  const specification = formula && splitSpecification(formula, variables, lowering);
-  const { init, next, nextName } = behaviourSpecification(config, specification, lowerNamed, linked);
+  const { init, next, nextName } = opened.behaviour(config);
   const refinements = new Map<string, AbstractModule>();
   const skipped: ParametricModule['skipped'][number][] = [];
   for (const use of config.properties.flatMap((name) =>
@@ -170,11 +126,7 @@ function lowerModule(
         ),
       ),
     ],
-    assumptions: linked.assumptions.map(({ scope: owner, statement: { name, body, span } }) => ({
-      name: name ?? `ASSUME on line ${span.line} of ${owner.module.name}`,
-      body: lowerExpression(body, moduleEnvironment(lowering, owner)),
-      span,
-    })),
+    assumptions: opened.assumptions(),
     invariants: config.invariants.map((name) => lowerNamed(name, 'INVARIANT')),
     refinements: [...refinements.values()],
     overrides: config.substitutions.flatMap(({ constant: name, operator }) =>
