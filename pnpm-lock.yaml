@@ -320,6 +320,21 @@ importers:
         specifier: workspace:*
         version: link:../../shared/testing
 
+  packages/checker/formula-comparison:
+    dependencies:
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+      acorn:
+        specifier: 8.19.2
+        version: 8.19.2
+
   packages/checker/linearizable:
     dependencies:
       '@synod/checklist':
@@ -458,6 +473,9 @@ importers:
       '@synod/explorer':
         specifier: workspace:*
         version: link:../explorer
+      '@synod/formula-comparison':
+        specifier: workspace:*
+        version: link:../formula-comparison
       '@synod/spec':
         specifier: workspace:*
         version: link:../spec
@@ -682,27 +700,6 @@ importers:
         specifier: 1.13.0
         version: 1.13.0
 
-  packages/formula-comparison:
-    dependencies:
-      '@sveltejs/acorn-typescript':
-        specifier: 1.0.13
-        version: 1.0.13(acorn@8.19.2)
-      '@synod/compiler':
-        specifier: workspace:*
-        version: link:../checker/compiler
-      '@synod/models':
-        specifier: workspace:*
-        version: link:../models
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../checker/spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../checker/tla
-      acorn:
-        specifier: 8.19.2
-        version: 8.19.2
-
   packages/main:
     dependencies:
       '@synod/conformance':
@@ -759,6 +756,10 @@ importers:
       '@synod/voting':
         specifier: workspace:*
         version: link:../voting
+    devDependencies:
+      '@synod/formula-comparison':
+        specifier: workspace:*
+        version: link:../checker/formula-comparison
 
   packages/monitors:
     dependencies:
@@ -817,6 +818,25 @@ importers:
       '@synod/voting':
         specifier: workspace:*
         version: link:../voting
+
+  packages/quotes:
+    dependencies:
+      '@sveltejs/acorn-typescript':
+        specifier: 1.0.13
+        version: 1.0.13(acorn@8.19.2)
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../checker/compiler
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      acorn:
+        specifier: 8.19.2
+        version: 8.19.2
+    devDependencies:
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../models
 
   packages/schedules:
     dependencies:
@@ -906,6 +926,9 @@ importers:
       '@synod/consensus':
         specifier: workspace:*
         version: link:../consensus
+      '@synod/formula-comparison':
+        specifier: workspace:*
+        version: link:../checker/formula-comparison
       '@synod/paxos':
         specifier: workspace:*
         version: link:../paxos
@@ -1230,9 +1253,9 @@ importers:
       '@codemirror/view':
         specifier: 6.45.0
         version: 6.45.0
-      '@synod/formula-comparison':
+      '@synod/quotes':
         specifier: workspace:*
-        version: link:../../packages/formula-comparison
+        version: link:../../packages/quotes
       axe-core:
         specifier: 4.14.2
         version: 4.14.2
@@ -1269,9 +1292,6 @@ importers:
       '@synod/conformance':
         specifier: workspace:*
         version: link:../../../packages/checker/conformance
-      '@synod/formula-comparison':
-        specifier: workspace:*
-        version: link:../../../packages/formula-comparison
       '@synod/models':
         specifier: workspace:*
         version: link:../../../packages/models
@@ -1281,6 +1301,9 @@ importers:
       '@synod/paxos':
         specifier: workspace:*
         version: link:../../../packages/paxos
+      '@synod/quotes':
+        specifier: workspace:*
+        version: link:../../../packages/quotes
       '@synod/spec':
         specifier: workspace:*
         version: link:../../../packages/checker/spec
@@ -1307,7 +1330,7 @@ importers:
         version: link:../../../packages/consensus
       '@synod/formula-comparison':
         specifier: workspace:*
-        version: link:../../../packages/formula-comparison
+        version: link:../../../packages/checker/formula-comparison
       '@synod/log':
         specifier: workspace:*
         version: link:../../../packages/cluster/log
@@ -1410,9 +1433,6 @@ importers:
       '@synod/explorer':
         specifier: workspace:*
         version: link:../../packages/checker/explorer
-      '@synod/formula-comparison':
-        specifier: workspace:*
-        version: link:../../packages/formula-comparison
       '@synod/linearizable':
         specifier: workspace:*
         version: link:../../packages/checker/linearizable
@@ -1440,6 +1460,9 @@ importers:
       '@synod/prover':
         specifier: workspace:*
         version: link:../../packages/checker/prover
+      '@synod/quotes':
+        specifier: workspace:*
+        version: link:../../packages/quotes
       '@synod/roles':
         specifier: workspace:*
         version: link:../../packages/cluster/roles

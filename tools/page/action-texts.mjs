@@ -3,7 +3,7 @@
 // specification, which `compareText` checks against the .tla files.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compareText } from '@synod/formula-comparison/quotes/internal';
+import { compareText } from '@synod/quotes/internal';
 
 /** The actions of each module, in display order. */
 const actions = {

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { formulaSources } from './formula-sources.js';
 export { impliedActionsOf } from './implied-actions.js';
 export {
   cfgDroppingConjunct,

@@ -1,8 +1,11 @@
+import { writeFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';
+import { loadModel } from '@synod/compiler/node/internal';
 import { checkTranscription } from '@synod/conformance';
+import { compareFormulas } from '@synod/formula-comparison/internal';
 import * as spec from '@synod/spec';
-import { writeFiles } from '@synod/testing';
+import { type Scope, writeFiles } from '@synod/testing';
 import * as tla from '@synod/tla';
 import { type Transcription, transcribe } from '../src/index.js';
 
@@ -26,17 +29,23 @@ export function load(
 }
 
 /** Transcribes the first of some modules, and compares the code with it. */
-export async function compare(modules: Record<string, string>, cfg: string) {
+export async function compare(modules: Record<string, string>, cfg: string, scope?: Scope) {
   const [root] = Object.keys(modules);
   const texts = Object.entries(modules).map(([name, text]) => [`${name}.tla`, text]);
-  const dir = writeFiles({ ...Object.fromEntries(texts), [`${root}.cfg`]: cfg });
+  const dir = writeFiles({ ...Object.fromEntries(texts), [`${root}.cfg`]: cfg }, scope);
   const file = join(dir, `${root}.tla`);
   const written = await transcribe(file, { out: dir });
   const [{ name, text: code }, ...others] = written.files;
-  /** Compares the code after an edit. */
-  const edited = (before: string, after: string) => {
-    const files = [{ name, text: code.replace(before, after) }, ...others];
-    return checkTranscription(load({ files })[written.exportName] as spec.Specification, file);
-  };
-  return { ...written, code, edited, report: await edited('', '') };
+  for (const one of written.files) writeFileSync(join(dir, one.name), one.text);
+  const source = join(dir, name);
+  const loaded = (text: string) => load({ files: [{ name, text }, ...others] })[written.exportName];
+  /** Compares the code after an edit, in the model. */
+  const edited = (before: string, after: string) =>
+    checkTranscription(loaded(code.replace(before, after)), file);
+  const sides = { ...(await loadModel(file, {})), file: source, name: root };
+  /** Compares another text of a file as a formula. */
+  const formulasOf = (text: string, path = name) =>
+    compareFormulas([sides], new Map([[join(dir, path), text]]));
+  const report = await checkTranscription(loaded(code), file, { source });
+  return { ...written, code, file, source, loaded, edited, formulasOf, report };
 }

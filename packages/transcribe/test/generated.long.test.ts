@@ -31,6 +31,7 @@ it.each([163, 164])(
       // An invariant may well be violated, but then by both.
       const differences = report.differences.filter(({ divergence }) => divergence.type !== 'invariant');
       expect(differences, `${number}: ${report.text}`).toEqual([]);
+      expect(report.formulas?.differences ?? [], `${number}: ${report.text}`).toEqual([]);
       if (report.compared !== undefined) compared += 1;
     }
     expect(compared).toBeGreaterThan(5);

@@ -182,6 +182,7 @@ export async function synodWith(
       'multipaxos',
       'models',
       'formula-comparison',
+      'quotes',
       ...checkerPackages,
     ];
     const tools = new Set(['tools/trace', tool]);

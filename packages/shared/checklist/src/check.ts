@@ -19,6 +19,7 @@ export type CheckKind =
   | 'transitions'
   | 'threshold'
   | 'comparison'
+  | 'formula'
   | 'decisions'
   | 'action'
   | 'operator'

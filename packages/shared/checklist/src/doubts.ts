@@ -73,7 +73,7 @@ export const doubts = {
   'dropped-parameter': 'the event lacks a parameter that the guard reads',
   /** A program accepts an event outside a [range that acts as a guard](events-and-values.md#ranges-and-choices-that-act-as-guards). That is a violation. If the range is only a type, allow this for the action, and no such event is sent. */
   'outside-range': 'no event outside its ranges was sent',
-  /** The code of a bundled definition is not shown to be [the same formula](verification.md#comparing-the-formulas) as its TLA+, but no model diverges. */
+  /** The code of a definition is not shown to be [the same formula](verification.md#comparing-the-formulas) as its TLA+, but no model diverges. */
   'different-formula': 'the code is not shown to be the same formula as its TLA+',
   /** In no history of the command does an operation have a result that the model compares. */
   'no-responses': 'no operation has a known outcome',

@@ -16,7 +16,8 @@ interface Units extends Record<CheckKind, string> {
   trace: 'events' | 'runs';
   transitions: 'requested steps' | 'runs';
   threshold: 'runs' | 'states';
-  comparison: 'states' | 'transitions' | 'exercises' | 'definitions';
+  comparison: 'states' | 'transitions' | 'exercises';
+  formula: 'definitions';
   decisions: 'events';
   action: 'requested steps';
   operator: 'states';

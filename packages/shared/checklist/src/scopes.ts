@@ -39,6 +39,7 @@ export const scopes = {
   'hidden-by-option': 'the program does not report it',
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
   unbounded: 'the model has no complete state graph',
+  'this-model': 'the pass holds only for this model',
   'no-transcription': 'the module has no TypeScript transcription',
 
   // Schedules.

@@ -25,7 +25,13 @@ function labelOf({ waiver, deniedWaiver, status }: Unchecked): string {
   return `${kind === 'doubt' && status === 'waived' ? 'allowed' : kind} ${waiver}`;
 }
 
-const definitions: ReadonlySet<Check['kind']> = new Set(['invariant', 'property', 'action', 'theorem']);
+const definitions: ReadonlySet<Check['kind']> = new Set([
+  'invariant',
+  'property',
+  'action',
+  'theorem',
+  'formula',
+]);
 
 /** The text to paste in order to accept a doubt. Undefined for anything else. */
 function howToAllow(
@@ -41,6 +47,7 @@ function howToAllow(
     frontEnds.some((one) => raisedBy[one].includes(waiver));
   if (isRaisedBy('model', 'proof', 'equivalence'))
     return `To accept this, add to the cfg file: \\* synod: allow ${allowance}`;
-  if (isRaisedBy('trace', 'history')) return `To accept this, pass ${flag} (in the library, ${option})`;
+  if (isRaisedBy('trace', 'history', 'conform'))
+    return `To accept this, pass ${flag} (in the library, ${option})`;
   return `To accept this, pass ${isRaisedBy('schedules') ? option : flag}`;
 }

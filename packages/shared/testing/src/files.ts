@@ -13,8 +13,8 @@ export function temporaryDir(scope: Scope = onTestFinished): string {
 }
 
 /** Writes files, given by relative path, to a new temporary directory, and returns the directory. */
-export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>): string {
-  const dir = temporaryDir();
+export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>, scope?: Scope): string {
+  const dir = temporaryDir(scope);
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(dir, name)), { recursive: true });
     writeFileSync(join(dir, name), content);

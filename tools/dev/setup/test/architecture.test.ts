@@ -25,7 +25,8 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/explorer': 'checklist options tla spec compiler liveness state-space',
   'packages/checker/prover': 'checklist options tla compiler explorer',
   'packages/checker/state-space': 'checklist tla spec compiler',
-  'packages/checker/tlc-comparison': 'checklist tla spec compiler state-space explorer',
+  'packages/checker/formula-comparison': 'tla spec compiler',
+  'packages/checker/tlc-comparison': 'checklist tla spec compiler state-space explorer formula-comparison',
   'packages/checker/trace-validation': 'checklist tla spec compiler state-space',
   'packages/checker/model-testing': 'checklist tla spec compiler state-space trace-validation',
   'packages/checker/conformance':
@@ -37,7 +38,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/paxos': 'tla spec voting',
   'packages/multipaxos': 'tla spec voting',
   'packages/models': 'tla spec compiler liveness conformance consensus voting paxos multipaxos',
-  'packages/formula-comparison': 'tla spec compiler models',
+  'packages/quotes': 'tla compiler',
   'packages/transcribe': 'tla compiler',
   'packages/monitors': 'checklist tla state-space trace-validation multipaxos models',
   'packages/validate': 'checklist tla tlc compiler state-space trace-validation models monitors',

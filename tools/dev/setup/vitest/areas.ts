@@ -4,7 +4,7 @@
 const patterns: Readonly<Record<string, readonly RegExp[]>> = {
   packaging: [/^tools\/dev\/setup\//],
   docs: [/^tools\/trace\/test\/docs\//, /\/(?:readme|example|[\w-]+-docs)\./],
-  selfcheck: [/^tools\/selfcheck\/(?:commands|mutants)\//, /^packages\/formula-comparison\/test\/quotes\//],
+  selfcheck: [/^tools\/selfcheck\/(?:commands|mutants)\//, /^packages\/quotes\/test\//],
   cluster: [
     /^(?:packages\/cluster|tools\/selfcheck\/trials)\//,
     /^tools\/dev\/bench\/test\/(?:etcdctl-|go-recipes|npm-etcd3|etcd-raft)/,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { compareTree, root } from '../../../../packages/formula-comparison/test/quotes/support.js';
+import { compareTree, root } from '../../../../packages/quotes/test/support.js';
 import { markdownPage, summary } from '../src/specrefs/references-page.js';
 
 describe('this repository', () => {

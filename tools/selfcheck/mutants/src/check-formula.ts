@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { compareFormulas } from '@synod/formula-comparison/internal';
-import type { Project } from '@synod/models/internal';
+import { formulaSources, type Project } from '@synod/models/internal';
 import type { Kill } from './check-model.js';
 import { moduleOf, packageDir } from './compiled-source.js';
 import { notEvaluatedError } from './errors.js';
@@ -15,8 +15,9 @@ export function createFormulaCheck(project: Project): CheckFormula {
   const sameWithoutMutant = new Set<string>();
   return async (mutant) => {
     const module = moduleOf(mutant);
+    const sources = await formulaSources(project, [module]);
     if (!sameWithoutMutant.has(module)) {
-      const { different } = await compareFormulas(project, [module]);
+      const different = compareFormulas(sources).differences.map(({ definition }) => definition);
       if (different.length > 0)
         throw notEvaluatedError(
           `${module} differs from its TLA+ even without the mutant`,
@@ -26,7 +27,7 @@ export function createFormulaCheck(project: Project): CheckFormula {
     }
     const path = join(packageDir(mutant.transcription), 'dist', mutant.file);
     const overlay = new Map([[path, applyMutation(await readFile(path, 'utf8'), mutant)]]);
-    const [first] = (await compareFormulas(project, [module], overlay)).differences;
+    const [first] = compareFormulas(sources, overlay).differences;
     if (first === undefined) return undefined;
     const decides = [first.code, first.spec].map((quoted) => ({
       ...quoted,

@@ -42,7 +42,7 @@ export async function expectChecked(group: 'small' | 'large' | 'others'): Promis
   const rows = all.filter((row) => (groups[nameOf(row)] ?? 'others') === group);
   const { status, stdout } = await synod(['conform', ...rows.map(nameOf)]);
   expect(status, stdout).toBe(0);
-  expect(stdout).toMatch(/^All \d+ definitions are the same formula as their TLA\+\.\n/);
+  expect(stdout).toMatch(/^All \d+ definitions are the same formula as their TLA\+, for all constants\.\n/);
   expect(rowsOf(stdout)).toEqual([head, ...rows]);
   expect(stdout.trimEnd().split('\n\n').at(-1)).toMatch(new RegExp(`^${rows.length} models conform: `));
   // Nothing else is waived in the bundled project. In particular, its modules define every transcribed operator.

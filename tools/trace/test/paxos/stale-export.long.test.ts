@@ -38,7 +38,7 @@ describe('a specification that has changed since its export', () => {
       'with a new definition',
       'Send(m) ==',
       'Quiet == msgs = {}\n\nSend(m) ==',
-      ': Quiet has no counterpart in packages/paxos; add an exported function of that name tagged "@spec Paxos!Quiet", or an exception in packages/formula-comparison/src/quotes/exceptions.ts',
+      ': Quiet has no counterpart in packages/paxos; add an exported function of that name tagged "@spec Paxos!Quiet", or an exception in packages/quotes/src/exceptions.ts',
     ],
     [
       'with the first of several changes',

@@ -1,7 +1,10 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Checklist, concludeRun } from '@synod/checklist/internal';
 import type { EngineOperator } from '@synod/compiler';
 import { syntaxWarnings, withSearchEngine } from '@synod/compiler/internal';
+import type { FormulaSource } from '@synod/formula-comparison/internal';
 import type { Specification, StateGraph, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
 import { type FileReference, openSpecification, pathOf } from '@synod/state-space/node/internal';
@@ -32,6 +35,7 @@ import {
   notTranscribed,
   type Omission,
 } from './common-operators.js';
+import { allFormulas, compareAsFormulas, decideFormulas, type Formulas } from './formulas.js';
 import { applyConstraints, type ComparisonSides, loadComparisonSides } from './open-sides.js';
 import { assertParameterNames } from './parameter-names.js';
 import {
@@ -41,6 +45,7 @@ import {
   type TranscriptionOptions,
   type TranscriptionReport,
   transcriptionOptionKinds,
+  withFormulas,
 } from './report.js';
 import { concludeThrown, concludeWrongStep, type Outcome } from './thrown.js';
 
@@ -48,6 +53,7 @@ import { concludeThrown, concludeWrongStep, type Outcome } from './thrown.js';
  * Checks that a TypeScript specification is equivalent to its TLA+ module on a bounded model. The module is compiled
  * with its cfg file, so TLC is not needed. The check compares initial states, reachable states, transitions with their
  * actions and parameters, derived operators in every state for all arguments, invariants and refinement mappings.
+ * Given the option `source`, it also compares the code with the module as formulas, for all constants.
  *
  * @param module the path or URL of the TLA+ module
  * @returns a report. Its verdict is `could not tell` (inconclusive) if something could not be compared and is not
@@ -69,8 +75,8 @@ interface BundledOptions {
   readonly sample?: StateGraph | undefined;
   /** Whether an error in the TypeScript code is a divergence from `tlc`, instead of an error of the check. */
   readonly failsOnError?: boolean;
-  /** Whether the table of actions is compared as formulas, so that it need not be explored. */
-  readonly trustsActions?: boolean;
+  /** Whether the caller compares the formulas. The table of actions is among them, and need not be explored. */
+  readonly comparesFormulas?: boolean;
 }
 
 /** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
@@ -81,32 +87,58 @@ export async function concludeTranscription(
 ): Promise<Outcome> {
   const file = pathOf(module);
   const { name } = specification;
+  let formulas: Formulas | undefined;
   try {
     const cfg = options.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(options.cfg);
-    const result = await compare(specification, { ...options, file, cfg });
-    return 'report' in result
-      ? result
-      : { report: createReport(name, file, result), conclusion: result.conclusion };
+    const request = { ...options, file, cfg };
+    const { tlc, source, onProgress, comparesFormulas } = options;
+    onProgress?.('compiling the specification');
+    // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
+    // mappings, so the mappings are exposed only if no export is given.
+    const sides = await loadComparisonSides(specification, request, {
+      exposesMappings: tlc === undefined,
+      source,
+    });
+    if (source !== undefined && comparesFormulas !== true)
+      formulas = await compareAsFormulas([formulaSource(name, source, sides)]);
+    const result = await compare(specification, sides, formulas, request);
+    return withFormulas(
+      'report' in result
+        ? result
+        : { report: createReport(name, file, result), conclusion: result.conclusion },
+      formulas,
+    );
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
     const reason = error instanceof InputError ? formatError(error) : error.message;
     const conclusion = notComparedConclusion(reason);
-    return { report: inconclusiveReport(name, file, reason, conclusion), conclusion, error };
+    return withFormulas(
+      { report: inconclusiveReport(name, file, reason, conclusion), conclusion, error },
+      formulas,
+    );
   }
+}
+
+function formulaSource(
+  name: string,
+  source: string,
+  { parsed, startsAnywhere }: ComparisonSides,
+): FormulaSource {
+  // The code's Init is then the module's, and not the cfg file's.
+  const config = startsAnywhere ? { ...parsed.config, init: undefined } : parsed.config;
+  const file = resolve(pathOf(source));
+  if (!existsSync(file))
+    throw new InputError('options', 'the option "source" names a file that does not exist', { file });
+  return { name, file, modules: parsed.modules, root: parsed.root, config };
 }
 
 async function compare(
   specification: Specification<unknown, unknown, Vocabulary>,
+  sides: ComparisonSides,
+  formulas: Formulas | undefined,
   options: TranscriptionOptions & BundledOptions & { readonly file: string; readonly cfg: string },
 ): Promise<ComparisonResult | Outcome> {
-  const { graph, tlc, except = [], source, onProgress, file, cfg, libraries } = options;
-  onProgress?.('compiling the specification');
-  // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
-  // mappings, so the mappings are exposed only if no export is given.
-  const sides = await loadComparisonSides(specification, options, {
-    exposesMappings: tlc === undefined,
-    source,
-  });
+  const { graph, tlc, except = [], onProgress, file, cfg, libraries } = options;
   if (tlc !== undefined) assertSameVariables(tlc.graph, sides.system, file);
   // Compare the operators that both specifications define or, given a TLC export, every operator that TLC evaluated.
   const common = tlc ? undefined : commonOperators(sides.system, sides.parsed.lowered, new Set(except));
@@ -124,7 +156,7 @@ async function compare(
   onProgress?.('comparing');
   const verdict = compareResults(system, expected, transcribed, tlc && compiled);
   const { divergences: found, conforms: _, ...compared } = verdict;
-  const skipsTable = found.length > 0 || options.trustsActions === true;
+  const skipsTable = found.length > 0 || options.comparesFormulas === true;
   const divergences = skipsTable ? found : tableDivergences(sides, expected.graph);
   if (!skipsTable) assertParameterNames(system, sides.engine);
   const failsOnDeadlock = tlc !== undefined || asksForDeadlock(sides.spec.config);
@@ -150,6 +182,7 @@ async function compare(
   for (const name of exported?.missing ?? []) checklist.remark({ kind: 'operator', name }, 'not-in-module');
   const omissions = common === undefined ? [] : listOmissions(sides, common, except, isDeclared);
   decideOmissions(checklist, omissions, except);
+  if (options.comparesFormulas !== true) listFormulas(checklist, formulas, found, sides);
   return {
     compared,
     differences: await explainDivergences(
@@ -161,6 +194,24 @@ async function compare(
     tlc: withTlc,
     warnings: syntaxWarnings(sides.spec.modules),
   };
+}
+
+function listFormulas(
+  checklist: Checklist,
+  formulas: Formulas | undefined,
+  divergences: readonly Divergence[],
+  { startsAnywhere }: ComparisonSides,
+): void {
+  const isConfirmed = divergences.some(({ type }) => ['initial', 'step', 'operator'].includes(type));
+  if (formulas === undefined)
+    checklist.remark(
+      allFormulas,
+      'this-model',
+      'without the option "source", the pass holds only for this model',
+    );
+  else decideFormulas(checklist, formulas, () => isConfirmed);
+  if (formulas !== undefined && startsAnywhere)
+    checklist.remark({ kind: 'formula', name: 'typeCorrect' }, 'this-model');
 }
 
 function assertSameVariables(exported: StateGraph, { variables }: TransitionSystem, file: string): void {

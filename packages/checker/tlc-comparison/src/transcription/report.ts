@@ -23,6 +23,7 @@ import type { CompiledResult } from '../sides/result.js';
 import type { TlcExport } from '../sides/tlc-export.js';
 import { arrayHint } from './array-hint.js';
 import type { Omission } from './common-operators.js';
+import { type Formulas, formulasText } from './formulas.js';
 
 /** The raw result of comparing a TLA+ module with its transcription (its line-by-line translation to TypeScript). */
 export interface ComparisonResult {
@@ -78,6 +79,32 @@ export function createReport(name: string, file: string, result: ComparisonResul
   const text = [...lines, ...waived, ...result.warnings.map((warning) => `warning: ${warning}`)].join('\n');
   const verdict = reportedVerdict(conclusion);
   return { verdict, text, compared, figures: result.compared, differences, notCompared, unchecked };
+}
+
+/** A difference comes first, because it is the line to correct. One that is allowed has only its remark. */
+export function withFormulas<
+  T extends { readonly report: TranscriptionReport; readonly error?: { readonly code: string } },
+>(outcome: T, formulas: Formulas | undefined): T {
+  if (formulas === undefined) return outcome;
+  const { report } = outcome;
+  const allowed = report.unchecked?.filter(
+    ({ kind, allowedBy }) => kind === 'formula' && allowedBy !== undefined,
+  );
+  const differences = formulas.differences.filter(
+    ({ definition }) => allowed?.some(({ name }) => name === definition) !== true,
+  );
+  const verdict = formulasText({ ...formulas, differences }, noColours);
+  const isSame =
+    formulas.differences.length + formulas.unproven.length === 0 &&
+    report.verdict !== 'diverges' &&
+    [undefined, 'limit'].includes(outcome.error?.code);
+  const text =
+    differences.length > 0
+      ? `${verdict}\n\n${report.text}`
+      : isSame
+        ? `${report.text}\n${verdict}`
+        : report.text;
+  return { ...outcome, report: { ...report, text, formulas } };
 }
 
 export function reportedVerdict({ verdict }: Conclusion): TranscriptionReport['verdict'] {
@@ -178,8 +205,8 @@ export interface TranscriptionOptions extends RemarkOptions {
   /** The maximum number of states to explore. Default: 1,000,000. */
   readonly limit?: number | undefined;
   /**
-   * The URL of the JavaScript or TypeScript file that exports the specification. If given,
-   * the report names the guard that disables a missing step.
+   * The URL of the JavaScript or TypeScript file that exports the specification. If given, the code is also compared
+   * with the module as formulas, for all constants, and the report names its lines.
    */
   readonly source?: string | undefined;
   /** A TLC export that includes operator values. If given, TLC, the TLA+ module and the TypeScript code are all compared. */
@@ -233,6 +260,8 @@ export interface TranscriptionReport {
   readonly figures?: Omit<Verdict, 'conforms' | 'divergences'>;
   /** The differences in order, each with the conjuncts that cause it. */
   readonly differences: readonly ExplainedDivergence[];
+  /** The comparison as formulas, if the option `source` is given. */
+  readonly formulas?: Formulas;
   /** A message for each part that could not be compared and is not listed in `except`. */
   readonly notCompared: readonly string[];
   /** Every check that neither passed nor failed, with the reason. It includes waived checks, such as those in `except`. */

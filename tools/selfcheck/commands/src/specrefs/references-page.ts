@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import type { Comparison, Entry, Reference } from '@synod/formula-comparison/quotes/internal';
+import type { Comparison, Entry, Reference } from '@synod/quotes/internal';
 
 /** Summarizes a comparison, for example `69 definitions: 54 transcribed, 15 exceptions`. */
 export function summary({ entries }: Comparison): string {

@@ -64,8 +64,11 @@ async function compare(
   const blamesModel = divergences.some(isInModule) && !divergences.some(isMismatch);
   const blame = `The violation is the model's: the code has the same states and steps as ${module}.`;
   const [unreduced = ''] = / without (?:SYMMETRY|VIEW) [^,]+/.exec(outcome.report.text) ?? [];
-  const tooLarge = `The model is too large to compare, with over a million states${unreduced}, so ${file} is not checked. Check it with smaller constants: synod conform ${shellQuote(file)} --cfg SMALLER.cfg`;
-  const report = outcome.error?.code === 'limit' ? tooLarge : outcome.report.text;
+  const tooLarge = `The model is too large to compare, with over a million states${unreduced}, so ${file} is not checked in it. Check it with smaller constants: synod conform ${shellQuote(file)} --cfg SMALLER.cfg`;
+  const report =
+    outcome.error?.code === 'limit'
+      ? outcome.report.text.replace(/^cannot determine whether .*/m, () => tooLarge)
+      : outcome.report.text;
   return { ...outcome, module, blamesModel, text: blamesModel ? `${report}\n\n${blame}` : report };
 }
 

@@ -21,10 +21,12 @@ export async function conformFileCommand(
     rejectOptions('--tlc is for the bundled models; run "synod export", and give its directory as --graph');
   const { conclusion, report, module, text } = await compareFile(file, options);
   const divergences = report.differences.map(divergenceJson);
-  const fields = { file, module, compared: report.compared, divergences, text };
+  const fields = { file, module, compared: report.compared, formulas: report.formulas, divergences, text };
   console.log(options.json === true ? conclusionJson(conclusion, fields) : text);
   await publishResult('conform', conclusion, options, {
-    cases: () => [verdictCase(file, conclusion, { text, place: { file } })],
+    cases: () => [
+      verdictCase(file, conclusion, { text, place: report.formulas?.differences[0]?.code ?? { file } }),
+    ],
   });
   return conclusion;
 }

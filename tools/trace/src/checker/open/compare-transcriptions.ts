@@ -1,7 +1,7 @@
 import { dirname, isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Comparison } from '@synod/formula-comparison/quotes/internal';
 import { type Project, transcribedModules, transcriptionOf } from '@synod/models/internal';
+import type { Comparison } from '@synod/quotes/internal';
 
 /**
  * Compares a project's TLA+ specifications with their transcriptions (line-by-line translations to TypeScript).
@@ -11,7 +11,7 @@ import { type Project, transcribedModules, transcriptionOf } from '@synod/models
  */
 export async function compareTranscriptions({ specs }: Project): Promise<Comparison> {
   // Imported lazily: most commands do not need a TypeScript parser.
-  const { compareText } = await import('@synod/formula-comparison/quotes/internal');
+  const { compareText } = await import('@synod/quotes/internal');
   const dirs = transcribedModules.map((module) => [module, displayPath(packageDir(module))]);
   return compareText(displayPath(specs), Object.fromEntries(dirs));
 }

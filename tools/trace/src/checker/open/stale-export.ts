@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import type { Problem } from '@synod/formula-comparison/quotes/internal';
 import { type Project, transcribedModules } from '@synod/models/internal';
+import type { Problem } from '@synod/quotes/internal';
 import { InputError } from '@synod/tla';
 import { compareTranscriptions, displayPath } from './compare-transcriptions.js';
 

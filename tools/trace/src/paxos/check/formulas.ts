@@ -1,22 +1,24 @@
 // The half of `synod conform` that compares each definition with its TLA+ as a formula, and ties it to the models' half.
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import { withRelativePath } from '@synod/conformance/internal';
-import type { FormulaDifference, QuotedLine } from '@synod/formula-comparison/internal';
-import { type ModelEntry, modulesUnder, type Project } from '@synod/models/internal';
+import { formulaSources, type ModelEntry, modulesUnder, type Project } from '@synod/models/internal';
 import { formatError, InputError } from '@synod/tla';
-import { counted } from '@synod/tla/internal';
+import {
+  allFormulas,
+  type Formulas as Compared,
+  compareAsFormulas,
+  formulasText as comparedText,
+  decideFormulas,
+} from '@synod/tlc-comparison/internal';
 import type { Colours } from '../../terminal/display.js';
 import type { Finding } from './finding.js';
 import type { Result } from './model.js';
 
-export interface Formulas {
-  /** The numbers of definitions that are, and that are not, the same formula as their TLA+. */
-  readonly same: number;
-  readonly different: number;
-  readonly differences: readonly FormulaDifference[];
+export interface Formulas extends Compared {
   /** Why nothing could be compared. */
   readonly reason?: string;
 }
+
+type FormulaDifference = Formulas['differences'][number];
 
 /** Compares the modules of the models, and those that they refine. Undefined if none has a transcription. */
 export async function checkFormulas(
@@ -25,19 +27,11 @@ export async function checkFormulas(
 ): Promise<Formulas | undefined> {
   const modules = modulesUnder(models.map(({ module }) => module));
   if (modules.length === 0) return undefined;
-  // Loaded lazily, because it imports a parser that other models do not need.
-  const { compareFormulas } = await import('@synod/formula-comparison/internal');
   try {
-    const { same, different, differences } = await compareFormulas(project, modules);
-    const relative = differences.map((one) => ({
-      ...one,
-      code: withRelativePath(one.code),
-      spec: withRelativePath(one.spec),
-    }));
-    return { same: same.length, different: different.length, differences: relative };
+    return await compareAsFormulas(await formulaSources(project, modules));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { same: 0, different: 0, differences: [], reason: formatError(error) };
+    return { same: 0, different: 0, differences: [], unproven: [], fixed: [], reason: formatError(error) };
   }
 }
 
@@ -59,55 +53,20 @@ export function blamesCode({ divergences, conclusion, compared }: Result): boole
   );
 }
 
-const placeText = ({ file, line }: QuotedLine): string => `${file}:${line}`;
-
-/** Two texts can differ and still mean the same, so only a model can show that the code diverges. */
-export function concludeFormulas(
-  { same, differences, reason }: Formulas,
-  results: readonly Result[],
-): Conclusion {
+export function concludeFormulas(formulas: Formulas, results: readonly Result[]): Conclusion {
   const checklist = new Checklist();
-  for (const difference of differences) {
-    const check = { kind: 'comparison', name: `the formula at ${placeText(difference.code)}` } as const;
-    checklist.add(check);
-    if (results.some((result) => blamesCode(result) && runs(result, difference))) checklist.fail(check);
-    else
-      checklist.remark(
-        check,
-        'different-formula',
-        `not shown to equal ${placeText(difference.spec)}, and no model confirms a difference`,
-      );
-  }
-  if (differences.length > 0) return checklist.conclude();
-  const check = { kind: 'comparison', name: 'the formulas' } as const;
-  checklist.add(check);
-  if (reason === undefined) checklist.pass(check, { unit: 'definitions', count: same });
-  else checklist.remark(check, 'different-formula', reason);
+  if (formulas.reason !== undefined) checklist.remark(allFormulas, 'different-formula', formulas.reason);
+  else
+    decideFormulas(checklist, formulas, (difference) =>
+      results.some((result) => blamesCode(result) && runs(result, difference)),
+    );
   return checklist.conclude();
 }
 
-/** More differences than this have a common cause, such as a wrong helper or another version of the module. */
-const maxDifferences = 10;
-
-/** The verdict on the formulas, with each differing line of TypeScript above its line of TLA+. */
-export function formulasText({ same, differences, reason }: Formulas, colours: Colours): string {
-  if (reason !== undefined) return 'The formulas could not be compared.';
-  if (differences.length === 0) return `All ${same} definitions are the same formula as their TLA+.`;
-  const shown = differences.slice(0, maxDifferences);
-  const width = Math.max(
-    ...shown.flatMap(({ code, spec }) => [placeText(code).length, placeText(spec).length]),
-  );
-  const lines = shown.flatMap(({ definition, code, spec, note }, index) => [
-    ...(definition === shown[index - 1]?.definition
-      ? []
-      : [colours.bold(`${definition} is not the same formula as its TLA+:`)]),
-    ...[code, spec].map((quoted) => `  ${placeText(quoted).padEnd(width)}  ${quoted.text}`.trimEnd()),
-    ...(note === undefined ? [] : [`  (${note})`]),
-  ]);
-  const hidden = differences.length - shown.length;
-  return [...lines, ...(hidden === 0 ? [] : [`and ${counted(hidden, 'more line')}; --json has all`])].join(
-    '\n',
-  );
+export function formulasText(formulas: Formulas, colours: Colours): string {
+  return formulas.reason === undefined
+    ? comparedText(formulas, colours)
+    : 'The formulas could not be compared.';
 }
 
 const lengthOf = ({ brief }: Finding): number => brief.split('\n').length;

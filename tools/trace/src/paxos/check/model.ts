@@ -164,7 +164,7 @@ async function checkWithTypeScript(
     source: url,
     sample: entry.sampled === true ? tlc.graph : undefined,
     failsOnError: true,
-    trustsActions: true,
+    comparesFormulas: true,
     tlc,
     keep: (system, compute) =>
       computeCached(

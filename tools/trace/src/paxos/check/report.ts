@@ -80,7 +80,7 @@ function summaryText(results: readonly Result[], formulas: Formulas | undefined)
   if (count === 0 || formulas === undefined) return '';
   const subject = count === 1 ? '1 model conforms: in it' : `${count} models conform: in them`;
   const beyond =
-    formulas.differences.length === 0 && formulas.reason === undefined
+    formulas.differences.length + formulas.unproven.length === 0 && formulas.reason === undefined
       ? `For all constants, its ${formulas.same} definitions are the same formulas as the TLA+, temporal formulas aside.`
       : 'For other states and constants, it is not shown to match the TLA+.';
   return `${subject}, Synod's own TypeScript code has exactly the states and transitions that TLC found. ${beyond}`;
