@@ -52,7 +52,7 @@ export interface Operation {
 /** A malformed history, or an invalid use of one. */
 export class HistoryError extends Error {
   override readonly name: string = 'HistoryError';
-  readonly code: 'syntax' | 'unbalanced' | 'operation' | 'model' | 'unknown-option';
+  readonly code: 'syntax' | 'long-line' | 'unbalanced' | 'operation' | 'model' | 'unknown-option';
   /** The line in the file. */
   readonly line: number | undefined;
   /** The zero-based index of the event. */

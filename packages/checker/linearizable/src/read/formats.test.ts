@@ -126,3 +126,18 @@ it('reads transactions that have no `f`', () => {
   const events = readHistory('{:process 1, :type :invoke, :value [[:append 253 1] [:r 255 nil]]}').events;
   expect(events.map(({ f }) => f)).toEqual(['txn']);
 });
+
+it.each([
+  ['x', 1],
+  ['é', 2],
+  ['€', 3],
+  ['😀', 4],
+])('limits a line of %s to 16 MiB, like that of a trace', (character, bytes) => {
+  const event = '{"process":0,"type":"invoke","f":"read"}';
+  const padding = character.repeat(Math.floor((16 * 1024 * 1024 - 4) / bytes));
+  const comment = `### ${padding}${' '.repeat((16 * 1024 * 1024 - 4) % bytes)}`;
+  expect(readHistory(`${event}\n${comment}\n`).events).toHaveLength(1);
+  expect(() => readHistory(`${event}\n${comment} \n`)).toThrow(
+    expect.objectContaining({ code: 'long-line', line: 2 }),
+  );
+});

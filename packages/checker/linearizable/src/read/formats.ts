@@ -1,4 +1,4 @@
-import { decode, hasInvalidBytes, invalidBytesMessage, requireValid } from '@synod/text/internal';
+import { decode, encodeText, hasInvalidBytes, invalidBytesMessage, requireValid } from '@synod/text/internal';
 import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
 import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
 import { type ParsedEvent, parseEvent, withKeys } from './events.js';
@@ -32,7 +32,7 @@ export interface HistoryText {
 /**
  * Parses a history: JSON events, one per line or in an array; a Jepsen history in EDN; or Jepsen's log output.
  *
- * @throws HistoryError `syntax`, with the line number
+ * @throws HistoryError `syntax` or `long-line`, with the line number
  */
 export function readHistory(text: string, options: ReadOptions = {}): HistoryText {
   if (typeof Object(text).replace !== 'function')
@@ -106,8 +106,25 @@ function withoutFields({ fields: _, source: _source, ...event }: ParsedEvent): H
  * concatenated. Line numbers are preserved.
  */
 function normalize(text: string): string {
-  const lines = text.split(/\r\n?|\n/).map((line) => decode(line, invalidBytes));
+  const lines = text.split(/\r\n?|\n/).map((line, index) => {
+    if (isTooLong(line)) throw tooLong(index + 1);
+    return decode(line, invalidBytes);
+  });
   return lines.join('\n').replaceAll(/^[ \t]*(?:#[ \t]|\/\/|```).*/gm, '');
+}
+
+/** The limit of a trace's line. Parsing takes many times the size of a line, and could exhaust the heap. */
+const maxLineBytes = 16 * 1024 * 1024;
+
+function isTooLong(line: string): boolean {
+  // A UTF-16 code unit takes one to three bytes.
+  if (line.length * 3 <= maxLineBytes) return false;
+  return line.length > maxLineBytes || encodeText(line).length > maxLineBytes;
+}
+
+function tooLong(line: number): HistoryError {
+  const message = `this line is longer than ${maxLineBytes / 1024 / 1024} MiB; write one event per line`;
+  return new HistoryError('long-line', message, { line });
 }
 
 function parseAnyFormat(text: string): {
