@@ -16,6 +16,7 @@ import {
   linearize,
   type PlacedOperation,
   type SearchOptions,
+  type SearchResult,
   type StuckResult,
 } from './search/linearize.js';
 import type { OperationSpan } from './search/schedule.js';
@@ -57,7 +58,7 @@ export interface NotLinearizable {
   readonly key?: unknown;
   /** The first operation whose result is impossible in every linearization. */
   readonly operation: Operation;
-  /** The results that `operation` could have returned. Omitted if the model cannot list them. */
+  /** The results that `operation` could have returned. Omitted if the model cannot list them, or that takes too long. */
   readonly possible?: readonly unknown[];
   /** The counterexample: operations that cannot be linearized, whatever the outcome of all other operations. */
   readonly part: readonly Operation[];
@@ -273,13 +274,12 @@ function checkQueues(
     const violation = findQueueViolation(spans.map(({ operation }) => operation));
     if (violation === undefined) continue;
     // A short search may still find the possible results, for the report.
-    const result = linearize(spans, model, { ...budget, maxConfigurations: 1000, maxSteps: 2 ** 11 });
-    const isSame = result.type === 'stuck' && result.operation === violation.operation;
+    const short = { ...budget, maxConfigurations: 1000, maxSteps: 2 ** 11 };
     return {
       type: 'not-linearizable',
       ...(key === undefined ? {} : { key }),
       ...violation,
-      ...(isSame ? possibleResults(result, model) : {}),
+      ...findPossibleResults(violation.operation, spans, model, short),
       isShortest: true,
       cause: 'answer',
     };
@@ -322,7 +322,9 @@ function searchAll(
   for (let remaining = subhistories, steps = 2 ** 17; remaining.length > 0; steps *= 4) {
     const undecided: Subhistory[] = [];
     for (const object of remaining) {
-      const result = linearize(object.spans, model, { ...budget, maxSteps: steps }, options);
+      // Even an easy history takes a few steps for each operation.
+      const maxSteps = steps + 16 * object.spans.length;
+      const result = linearize(object.spans, model, { ...budget, maxSteps }, options);
       if (result.type === 'refuted') continue;
       const keyField = object.key === undefined ? {} : { key: object.key };
       if (result.type === 'stuck') return { ...toViolation(result, object, context, options), ...keyField };
@@ -339,10 +341,22 @@ function searchAll(
   return unknown;
 }
 
+/** Searches again, without the shortcuts that rest on the result which the operation had. */
+function findPossibleResults(
+  explained: Operation,
+  spans: readonly OperationSpan[],
+  model: Model,
+  budget: Budget,
+): Pick<NotLinearizable, 'possible'> {
+  const result = linearize(spans, model, budget, { explained });
+  return result.type === 'stuck' && result.operation === explained ? possibleResults(result, model) : {};
+}
+
 function possibleResults(
-  { operation, states }: StuckResult,
+  { operation, states, hasAllStates }: StuckResult,
   model: Model,
 ): Pick<NotLinearizable, 'possible'> {
+  if (!hasAllStates) return {};
   const results = states.map((state) => model.answer?.(state, operation.f, operation.arguments));
   if (results.includes(undefined)) return {};
   const byKey = new Map(results.map((result) => [exactKey(result), result]));
@@ -352,11 +366,14 @@ function possibleResults(
 }
 
 function toViolation(
-  stuck: StuckResult,
+  stuck: StuckResult & SearchResult,
   { spans, partition }: Subhistory,
   { model, budget }: CheckContext,
   options: SearchOptions,
 ): NotLinearizable {
+  const possible = stuck.hasAllStates
+    ? possibleResults(stuck, model)
+    : findPossibleResults(stuck.operation, spans, model, { ...budget, maxSteps: 2 * stuck.steps + 2 ** 18 });
   const { operations: counterexample, isShortest } = minimizeCounterexample(
     spans,
     stuck,
@@ -369,7 +386,7 @@ function toViolation(
   return {
     type: 'not-linearizable',
     operation: original(stuck.operation),
-    ...possibleResults(stuck, model),
+    ...possible,
     part: [...new Set(counterexample.map(original))],
     isShortest,
     cause: 'answer',

@@ -1,6 +1,7 @@
 import { HistoryError, type Operation } from '../history.js';
 import type { Model, ResultUse } from '../model.js';
 import { trusted } from '../observe-model.js';
+import { type ValueFlow, withValueFlow } from '../search/value-flow.js';
 import { canonical, compareValues, isSame, unknownOperation } from '../values.js';
 import { unreadResult, writeResult } from './result-use.js';
 
@@ -12,7 +13,7 @@ import { unreadResult, writeResult } from './result-use.js';
  * - `drain`: removes and returns all values
  */
 export function queue(): Model<readonly unknown[]> {
-  return trusted({
+  const model = trusted<readonly unknown[]>({
     name: 'queue',
     init: [],
     reads: isEmptyDequeue,
@@ -21,6 +22,17 @@ export function queue(): Model<readonly unknown[]> {
     answer: (values, f) => (f === 'drain' ? values : (values[0] ?? null)),
     order: rankByDequeue,
   });
+  return withValueFlow(() => ({ flowOf: queueFlow, isOrderObservable: true }), model);
+}
+
+/**
+ * A value that no result shows stays in the queue, where it enables nothing, or is removed by an operation of unknown
+ * outcome, which can be left out together with the enqueue.
+ */
+function queueFlow({ f, arguments: args, answer: result }: Operation): ValueFlow {
+  if (f === 'enqueue') return { needs: [], gives: canonical(args), accumulates: true };
+  if (result === undefined) return { needs: [] };
+  return { needs: (f === 'drain' && Array.isArray(result) ? result : [result]).map(canonical) };
 }
 
 function queueStep(
@@ -68,7 +80,7 @@ function rankByDequeue(operations: readonly Operation[]): ReadonlyMap<Operation,
 
 /** A queue that returns its values in any order. */
 export function unorderedQueue(): Model<readonly unknown[]> {
-  return trusted({
+  const model = trusted<readonly unknown[]>({
     name: 'unordered queue',
     init: [],
     reads: isEmptyDequeue,
@@ -90,6 +102,7 @@ export function unorderedQueue(): Model<readonly unknown[]> {
     },
     answer: (values, f) => (f === 'drain' ? values : undefined),
   });
+  return withValueFlow(() => ({ flowOf: queueFlow }), model);
 }
 
 /**
@@ -99,7 +112,7 @@ export function unorderedQueue(): Model<readonly unknown[]> {
  * - `read`: returns a list of all values, in any order
  */
 export function valueSet(): Model<readonly unknown[]> {
-  return trusted({
+  const model = trusted<readonly unknown[]>({
     name: 'set',
     init: [],
     reads: (f, args, result) => f === 'read' || reportedChange(args, result) === false,
@@ -121,6 +134,14 @@ export function valueSet(): Model<readonly unknown[]> {
     },
     answer: (values, f, args) => (f === 'read' ? values : changesSet(values, f, args)),
   });
+  return withValueFlow(() => ({ flowOf: setFlow }), model);
+}
+
+/** An addition commutes with the operations on other values, and a read that follows it must show its value. */
+function setFlow({ f, arguments: args, answer: result }: Operation): ValueFlow {
+  if (f === 'read') return { needs: Array.isArray(result) ? result.map(canonical) : [] };
+  const needs = reportedChange(args, result) === undefined ? [] : [canonical(args)];
+  return { needs, gives: f === 'add' ? canonical(args) : undefined };
 }
 
 /** Jepsen repeats the argument as the result, which then says nothing. */

@@ -1,6 +1,7 @@
 import { HistoryError, type Operation } from '../history.js';
 import type { Model } from '../model.js';
 import { trusted } from '../observe-model.js';
+import { type FlowRules, type ValueFlow, withValueFlow } from '../search/value-flow.js';
 import { append, canonical, isSame, unknownOperation } from '../values.js';
 import { conditionalResult, unreadResult, writeResult } from './result-use.js';
 
@@ -18,7 +19,7 @@ import { conditionalResult, unreadResult, writeResult } from './result-use.js';
  * @param initial the initial value
  */
 export function register(initial: unknown = null): Model {
-  return trusted({
+  const model = trusted<unknown>({
     name: 'register',
     init: initial,
     hasInitialValue: initial !== null,
@@ -46,6 +47,34 @@ export function register(initial: unknown = null): Model {
       return f === 'cas' ? isSame(parseCas(args)[0], state) : undefined;
     },
   });
+  return withValueFlow(flowRules, model);
+}
+
+function flowRules(operations: readonly Operation[]): FlowRules {
+  const appendsToLists =
+    operations.some(({ f }) => f === 'append') &&
+    operations.every(({ f, answer }) => f !== 'cas' && !(isRead(f) && typeof answer === 'string'));
+  return appendsToLists ? { flowOf: elementFlow, isOrderObservable: true } : { flowOf: valueFlow };
+}
+
+/** A write replaces the whole state, so it matters only if the very next operation depends on its value. */
+function valueFlow({ f, arguments: args, answer: result }: Operation): ValueFlow | undefined {
+  if (isRead(f)) return { needs: result === undefined ? [] : [canonical(result)] };
+  if (f === 'write' || f === 'put' || f === 'set') return { needs: [], gives: canonical(args) };
+  if (f === 'delete') return { needs: [], gives: canonical(null) };
+  // Any old value shows in the result of an append, and all but one make a comparison fail.
+  if (f === 'append') return { needs: 'any', accumulates: true };
+  if (f === 'cas' && result === false) return { needs: 'any' };
+  if (f !== 'cas') return undefined;
+  const [expected, next] = parseCas(args);
+  return { needs: [canonical(expected)], gives: canonical(next) };
+}
+
+/** Every read shows an appended element until the list is replaced. If none does, no read came in between. */
+function elementFlow({ f, arguments: args, answer: result }: Operation): ValueFlow {
+  if (f === 'append')
+    return { needs: [], gives: typeof args === 'string' ? undefined : canonical(args), accumulates: true };
+  return { needs: isRead(f) && Array.isArray(result) ? result.map(canonical) : [] };
 }
 
 function isRead(f: string): boolean {

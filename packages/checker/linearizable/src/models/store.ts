@@ -1,7 +1,8 @@
-import { HistoryError } from '../history.js';
+import { HistoryError, type Operation } from '../history.js';
 import type { Change, Model, Revision, RevisionedModel } from '../model.js';
 import { trusted } from '../observe-model.js';
-import { append, exactKey, isRecord, isSame } from '../values.js';
+import { type ValueFlow, withValueFlow } from '../search/value-flow.js';
+import { append, canonical, exactKey, isRecord, isSame } from '../values.js';
 import { storeResult } from './result-use.js';
 import {
   type Comparison,
@@ -75,7 +76,30 @@ export function store(initial: unknown = null): Model<Entries> {
       return isSingle ? read[0] : read;
     },
   };
-  return trusted(model);
+  return withValueFlow(() => ({ flowOf: storeFlow }), trusted<Entries>(model));
+}
+
+/** Each key is a register, and a put commutes with the operations on other keys. */
+function storeFlow({ f, arguments: args, answer: result }: Operation): ValueFlow | undefined {
+  const request = parseRequest(f, args);
+  const responses = responsesOf(request, result);
+  // Revisions and versions show even a put that was overwritten.
+  if ([result, ...responses].some(hasMetadata)) return undefined;
+  const { compare, success, failure } = request;
+  const accumulates = [...success, ...failure].some(({ type }) => type === 'append');
+  if (compare.length > 0 || accumulates) return { needs: 'any', accumulates };
+  const needs: string[] = [];
+  for (const [index, { type, key }] of success.entries()) {
+    const response = responses[index];
+    if (type === 'delete' && (response ?? null) !== null) return { needs: 'any' };
+    if (type === 'get' && response !== undefined) needs.push(canonical([key, response]));
+  }
+  const put = success.length === 1 && success[0]?.type === 'put' ? success[0] : undefined;
+  return { needs, gives: put && canonical([put.key, put.value]) };
+}
+
+function hasMetadata(response: unknown): boolean {
+  return isRecord(response) && ['revision', 'kvs', 'prevKv'].some((name) => name in response);
 }
 
 /** The create and mod revisions that a result reports for each key. */

@@ -11,6 +11,7 @@ import {
 } from './schedule.js';
 import { StateKeys } from './state-keys.js';
 import { StateTable } from './state-table.js';
+import { type Flows, flowsOf } from './value-flow.js';
 
 /** The resource limits of a search. */
 export interface Budget {
@@ -30,6 +31,8 @@ export interface SearchOptions {
    * that its own path has reached, so a linearization is real, and only a failure rests on the presumption.
    */
   readonly presumes?: boolean;
+  /** An operation that is known to be impossible. The search then finds all states in which it can complete. */
+  readonly explained?: Operation;
 }
 
 export type SearchResult = Outcome & {
@@ -56,8 +59,10 @@ export interface PlacedOperation {
 export interface StuckResult {
   readonly type: 'stuck';
   readonly operation: Operation;
-  /** The possible states of the object just before `operation`. */
+  /** Possible states of the object just before `operation`. */
   readonly states: readonly unknown[];
+  /** False if a shortcut may have skipped some of them. */
+  readonly hasAllStates: boolean;
   /** All states that the search has reached. */
   readonly reachedStates: readonly unknown[];
 }
@@ -92,15 +97,21 @@ interface Level {
   /** The operations that can take effect before the completing one, computed on demand. */
   candidates: readonly Candidates[] | undefined;
   /**
-   * Configurations to expand, bucketed so that those with a small `used` multiset and few tried alternatives come
-   * first.
+   * Configurations to expand, bucketed by ascending cost: those with a small `used` multiset and few tried alternatives
+   * come first.
    */
-  readonly waiting: (Configuration[] | undefined)[];
+  readonly waiting: { readonly cost: number; readonly configurations: Configuration[] }[];
   size: number;
 }
 
 /** An upper bound on `linearized` ids for any history that fits in memory. It is used to pack the keys of `seen`. */
 const maxSlotSets = 2 ** 26;
+
+/** After this many steps without reaching a new level, the search tries to prove that it cannot. */
+const stallSteps = 2 ** 12;
+
+/** How far, and for how long, the search backtracks before it spends an operation of unknown outcome. */
+const thrift = { levels: 8, steps: 2 ** 9 };
 
 /**
  * Lowe's just-in-time linearization: the search proceeds from completion to completion, and linearizes other operations
@@ -113,15 +124,55 @@ export function linearize(
   spans: readonly OperationSpan[],
   model: Model,
   budget: Budget,
-  { initialStates = [model.init], keys = new StateKeys(), presumes = false }: SearchOptions = {},
+  { initialStates = [model.init], keys = new StateKeys(), presumes = false, explained }: SearchOptions = {},
 ): SearchResult {
   if (presumes) keys.pin(initialStates);
-  const states = new StateTable(model, keys, presumes);
-  const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
-  return { ...search(levels, budget, initialStates), steps: levels.steps };
+  const flows = shortcutsFor(spans, model, explained);
+  const levelsOf = (reusesUnknown: boolean): Levels => {
+    const states = new StateTable(model, keys, presumes);
+    const completions = completionsOf(spans, model, states, flows);
+    return new Levels(completions, states, spans.length + 1, { reusesUnknown, explained });
+  };
+  const levels = levelsOf(false);
+  // A search that is bound to fail tries every way to spend the operations of unknown outcome. If each can take effect
+  // any number of times, there is nothing to spend, and every real linearization remains. So an operation at which that
+  // relaxed search is stuck is impossible. It is the first one if the exact search has linearized all before it.
+  let relaxed: SearchResult | undefined;
+  const refute = (): StuckResult | undefined => {
+    if (relaxed === undefined) {
+      const reusing = levelsOf(true);
+      relaxed = { ...search(reusing, budget, initialStates), steps: reusing.steps };
+    }
+    return relaxed.type === 'stuck' && relaxed.operation === levels.frontier ? relaxed : undefined;
+  };
+  const isUnbounded = ({ operation, to }: OperationSpan): boolean =>
+    to === Infinity && flows?.byOperation.get(operation)?.accumulates === true;
+  const mayRelax = flows !== undefined && !presumes && !spans.some(isUnbounded);
+  const outcome = search(levels, budget, initialStates, mayRelax ? refute : undefined);
+  const steps = levels.steps + (relaxed?.steps ?? 0);
+  if (outcome.type !== 'stuck' || flows === undefined) return { ...outcome, steps };
+  return { ...outcome, hasAllStates: outcome.hasAllStates && outcome.operation === explained, steps };
 }
 
-function search(levels: Levels, budget: Budget, initialStates: readonly unknown[]): Outcome {
+function shortcutsFor(
+  spans: readonly OperationSpan[],
+  model: Model,
+  explained: Operation | undefined,
+): Flows | undefined {
+  if (spans.every(({ to }) => to < Infinity)) return undefined;
+  const operations = spans.map(({ operation }) => operation);
+  const flows = flowsOf(operations, model);
+  // Another result might show a value that was written at any earlier time.
+  return explained !== undefined && flows?.isOrderObservable === true ? undefined : flows;
+}
+
+/** @param refute returns a failure with a superset of the states, if the deepest level is known to be impassable */
+function search(
+  levels: Levels,
+  budget: Budget,
+  initialStates: readonly unknown[],
+  refute?: () => StuckResult | undefined,
+): Outcome {
   for (const start of initialStates) {
     if (levels.addInitial(start)) return { type: 'linearizable', placed: [] };
     // Counterexample minimization can pass thousands of initial states.
@@ -129,7 +180,9 @@ function search(levels: Levels, budget: Budget, initialStates: readonly unknown[
   }
   let depth = 0;
   for (let iteration = 1; ; iteration++) {
-    if (levels.expand(depth)) return { type: 'linearizable', placed: levels.placed };
+    if (levels.expand(levels.thriftiest(depth))) return { type: 'linearizable', placed: levels.placed };
+    const bound = levels.isStalled ? refute?.() : undefined;
+    if (bound !== undefined) return levels.stuck(bound);
     if (levels.memoryUsage > budget.maxConfigurations) return { type: 'unknown', reason: 'memory' };
     if (levels.steps > budget.maxSteps) return { type: 'unknown', reason: 'steps' };
     if (iteration % 16 === 0 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
@@ -137,6 +190,12 @@ function search(levels: Levels, budget: Budget, initialStates: readonly unknown[
     while (depth >= levels.firstLiveDepth && levels.size(depth) === 0) depth--;
     if (depth < levels.firstLiveDepth) return levels.stuck();
   }
+}
+
+interface Mode {
+  /** Whether an operation of unknown outcome can take effect more than once. */
+  readonly reusesUnknown: boolean;
+  readonly explained: Operation | undefined;
 }
 
 class Levels {
@@ -152,8 +211,12 @@ class Levels {
   readonly #states: StateTable;
   readonly #slots: MultisetTable;
   readonly #used: MultisetTable;
+  readonly #mode: Mode;
+  #stepsAtFrontier = 0;
+  #hasUsedUnknown = false;
 
-  constructor(completions: Iterator<Completion, unknown>, states: StateTable, width: number) {
+  constructor(completions: Iterator<Completion, unknown>, states: StateTable, width: number, mode: Mode) {
+    this.#mode = mode;
     this.#completions = completions;
     this.#states = states;
     this.#slots = new MultisetTable(width);
@@ -165,8 +228,33 @@ class Levels {
     return this.configurationCount + this.#states.memoryUsage;
   }
 
+  /** The first operation that no configuration has linearized so far. */
+  get frontier(): Operation {
+    return (this.#levels.at(-1) as Level).completion.operation;
+  }
+
+  /** Whether the search makes no progress, and has operations of unknown outcome to blame. */
+  get isStalled(): boolean {
+    return this.steps - this.#stepsAtFrontier > stallSteps && this.#hasUsedUnknown;
+  }
+
   size(depth: number): number {
     return this.#levels[depth]?.size ?? 0;
+  }
+
+  /**
+   * The level to expand next, at or shortly before `deepest`. An operation of unknown outcome that is spent where another
+   * order would do may be missed much later, and backtracking that far takes exponential time.
+   */
+  thriftiest(deepest: number): number {
+    const spent = this.steps - this.#stepsAtFrontier;
+    if (!this.#hasUsedUnknown || spent === 0 || spent > thrift.steps) return deepest;
+    const costAt = (depth: number): number =>
+      this.#levels[depth]?.waiting.find(({ configurations }) => configurations.length > 0)?.cost ?? Infinity;
+    let best = deepest;
+    for (let depth = deepest - 1; depth >= Math.max(0, deepest - thrift.levels); depth--)
+      if (costAt(depth) < costAt(best)) best = depth;
+    return best;
   }
 
   /** Adds an initial state. @returns true if the history has no completions */
@@ -202,13 +290,13 @@ class Levels {
     }
     if (nextAlternative <= 0) {
       // Most histories are linearizable, so the alternatives are rarely needed.
-      if (completion.pending.length + completion.unknown.length > 0)
+      if (completion.pending.length > 0 || completion.pool !== undefined)
         this.#enqueue(level, { state, linearized, used, placed, nextAlternative: 1 });
       this.steps++;
       const after = this.#states.step(state, completion.kind);
       return after >= 0 && this.#add(depth + 1, { state: after, linearized, used, placed });
     }
-    level.candidates ??= candidatesByDistance(completion);
+    level.candidates ??= candidatesByDistance(completion, this.#mode.explained);
     const group = level.candidates[nextAlternative - 1];
     if (group === undefined) return false;
     if (nextAlternative < level.candidates.length)
@@ -243,7 +331,9 @@ class Levels {
       if (usedCount === count) continue;
       const chain = { span: spans[usedCount] as OperationSpan, before, rest: placed };
       for (const next of this.#states.outcomes(state, kind)) {
-        this.#add(depth, { state: next, linearized, used: this.#used.with(used, kind), placed: chain });
+        this.#hasUsedUnknown = true;
+        const spent = this.#mode.reusesUnknown ? used : this.#used.with(used, kind);
+        this.#add(depth, { state: next, linearized, used: spent, placed: chain });
       }
     }
   }
@@ -257,7 +347,7 @@ class Levels {
   }
 
   /** The result of a failed search: the first operation that no configuration could linearize. */
-  stuck(): Outcome {
+  stuck(bound?: StuckResult): Outcome {
     const { completion, seen } = this.#levels.at(-1) as Level;
     const stateIds = new Set([...seen.keys()].map((key) => Math.floor(key / maxSlotSets)));
     const table = this.#states;
@@ -266,7 +356,8 @@ class Levels {
     if (table.presumes && table.all.some((_, id) => refutes(id))) return { type: 'refuted' };
     const states = [...stateIds].map((id) => table.all[id]);
     const reachedStates = table.all.filter((_, id) => table.representative(id) === id);
-    return { type: 'stuck', operation: completion.operation, states, reachedStates };
+    if (bound !== undefined) return { ...bound, states, hasAllStates: states.length === bound.states.length };
+    return { type: 'stuck', operation: completion.operation, states, hasAllStates: true, reachedStates };
   }
 
   /** Adds a configuration to a level. Returns true if there is no such level, because all operations have completed. */
@@ -305,8 +396,11 @@ class Levels {
   }
 
   #enqueue(level: Level, configuration: Configuration): void {
-    (level.waiting[this.#used.size(configuration.used) + Math.max(0, configuration.nextAlternative - 1)] ??=
-      []).push(configuration);
+    const cost = this.#used.size(configuration.used) + Math.max(0, configuration.nextAlternative - 1);
+    const index = level.waiting.findLastIndex((bucket) => bucket.cost <= cost);
+    const bucket = level.waiting[index];
+    if (bucket?.cost === cost) bucket.configurations.push(configuration);
+    else level.waiting.splice(index + 1, 0, { cost, configurations: [configuration] });
     level.size++;
   }
 
@@ -330,6 +424,7 @@ class Levels {
     const completion = value as Completion;
     const level: Level = { completion, candidates: undefined, seen: new Map(), waiting: [], size: 0 };
     this.#levels.push(level);
+    this.#stepsAtFrontier = this.steps;
     return level;
   }
 }
@@ -337,8 +432,8 @@ class Levels {
 /** The next configuration to expand. */
 function dequeue(level: Level): Configuration {
   level.size--;
-  for (const waiting of level.waiting) {
-    const configuration = waiting?.pop();
+  for (const { configurations } of level.waiting) {
+    const configuration = configurations.pop();
     if (configuration !== undefined) return configuration;
   }
   throw new Error('cannot dequeue from a level with no configurations');

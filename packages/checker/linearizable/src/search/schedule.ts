@@ -1,6 +1,8 @@
 import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
 import type { StateTable } from './state-table.js';
+import { type UnknownGroup, UnknownPool } from './unknown-pool.js';
+import type { Flows } from './value-flow.js';
 
 /** An operation with the interval in which it takes effect. Span A precedes span B if A ends before B starts. */
 export interface OperationSpan {
@@ -12,14 +14,14 @@ export interface OperationSpan {
 
 /** The completion of an operation, by which it must have taken effect. */
 export interface Completion extends PendingOperation {
-  readonly operation: Operation;
   /** The other pending operations that will complete, in completion order. Each has a distinct slot. */
   readonly pending: readonly PendingOperation[];
-  /** The operations of unknown outcome, which may or may not take effect. */
-  readonly unknown: readonly UnknownGroup[];
+  /** The operations of unknown outcome, which may or may not take effect. Undefined if none has been invoked yet. */
+  readonly pool: UnknownPool<OperationSpan> | undefined;
 }
 
 export interface PendingOperation {
+  readonly operation: Operation;
   /** The id of its `OperationKind`: the interned name, arguments and result. */
   readonly kind: number;
   /** A small index that is unique among pending operations, and is reused after the operation completes. */
@@ -29,16 +31,6 @@ export interface PendingOperation {
   /** Lower ranks are tried first; `Infinity` if the model gives no hint. */
   readonly rank: number;
   /** The parts of the state (such as keys) that it accesses; undefined if it accesses the whole state. */
-  readonly parts: readonly string[] | undefined;
-}
-
-/** Identical operations of unknown outcome. */
-export interface UnknownGroup {
-  readonly kind: number;
-  /** The number of operations of this kind that have been invoked. */
-  readonly count: number;
-  /** All operations of this kind, in invocation order. The array grows as more are invoked. */
-  readonly spans: readonly OperationSpan[];
   readonly parts: readonly string[] | undefined;
 }
 
@@ -52,13 +44,14 @@ export function* completionsOf(
   spans: readonly OperationSpan[],
   model: Model,
   states: StateTable,
+  flows: Flows | undefined,
 ): Generator<Completion> {
   const calls = spans.toSorted((a, b) => a.from - b.from);
   const completions = inCompletionOrder(spans);
   const order = model.order?.(spans.map(({ operation }) => operation));
   const active = new Map<OperationSpan, PendingOperation>();
   const slots: number[] = [];
-  let unknown: readonly UnknownGroup[] = [];
+  const pool = new UnknownPool<OperationSpan>(flows);
   let next = 0;
   for (const span of completions) {
     for (let call = calls[next]; call !== undefined && call.from <= span.to; call = calls[++next]) {
@@ -67,45 +60,46 @@ export function* completionsOf(
       const parts = model.parts?.(f, args);
       if (call.to < Infinity) {
         const rank = order?.get(call.operation) ?? Infinity;
-        active.set(call, { kind, slot: slots.pop() ?? active.size, completesAt: call.to, rank, parts });
+        const slot = slots.pop() ?? active.size;
+        active.set(call, { operation: call.operation, kind, slot, completesAt: call.to, rank, parts });
       }
       // A read with an unknown result constrains nothing.
-      else if (!states.reads(kind)) unknown = addUnknown(unknown, { kind, parts, span: call });
+      else if (!states.reads(kind)) pool.add(kind, parts, call);
     }
-    const completing = active.get(span) as PendingOperation;
+    const { operation, kind, slot, completesAt, rank, parts } = active.get(span) as PendingOperation;
     active.delete(span);
     const pending = [...active.values()].sort((a, b) => a.completesAt - b.completesAt);
-    yield { operation: span.operation, ...completing, pending, unknown };
-    slots.push(completing.slot);
+    yield { operation, kind, slot, completesAt, rank, parts, pending, pool: pool.isEmpty ? undefined : pool };
+    slots.push(slot);
   }
 }
 
-function addUnknown(
-  unknown: readonly UnknownGroup[],
-  { kind, parts, span }: Pick<UnknownGroup, 'kind' | 'parts'> & { readonly span: OperationSpan },
-): UnknownGroup[] {
-  const existing = unknown.find((group) => group.kind === kind);
-  const spans = (existing?.spans ?? []) as OperationSpan[];
-  // Earlier completions share this array, but use only its first `count` elements.
-  spans.push(span);
-  return [...unknown.filter((group) => group !== existing), { kind, count: spans.length, spans, parts }];
-}
-
 /** Operations that can be linearized before the completing operation. */
-export type Candidates = Pick<Completion, 'pending' | 'unknown'>;
+export interface Candidates {
+  readonly pending: readonly PendingOperation[];
+  readonly unknown: readonly UnknownGroup<OperationSpan>[];
+}
 
 /**
  * Groups the operations that can affect the completing operation by their distance from it in the conflict graph: first
  * those that access the same part of the state (such as a key), then those that share a part with the first group, and
  * so on. The rest commute with the completing operation, so they can take effect after it.
+ *
+ * @param explained the operation that is offered all operations of unknown outcome, as if it could have any result
  */
-export function candidatesByDistance({ parts, pending, unknown }: Completion): readonly Candidates[] {
+export function candidatesByDistance(
+  { operation, completesAt, parts, pending, pool }: Completion,
+  explained: Operation | undefined,
+): readonly Candidates[] {
+  const observers = [operation, ...pending.map((other) => other.operation)];
+  const unknown =
+    (operation === explained ? pool?.all(completesAt) : pool?.neededBy(observers, completesAt)) ?? [];
   if (parts === undefined) return [{ pending, unknown }];
   const touched = new Set(parts);
   const groups: Candidates[] = [];
   let remaining: Candidates = { pending, unknown };
   for (;;) {
-    const sharesPart = (candidate: PendingOperation | UnknownGroup): boolean =>
+    const sharesPart = (candidate: Pick<PendingOperation, 'parts'>): boolean =>
       candidate.parts === undefined || candidate.parts.some((part) => touched.has(part));
     const adjacent = {
       pending: remaining.pending.filter(sharesPart),

@@ -26,7 +26,7 @@ export class StateTable {
   readonly #kindIds = new Map<string, number>();
   readonly #steps: Map<number, number>[] = [];
   #characters = 0;
-  readonly #outcomes = new Map<string, readonly number[]>();
+  readonly #outcomes: Map<number, readonly number[]>[] = [];
 
   constructor(model: Model, keys: StateKeys, presumes: boolean) {
     this.presumes = presumes;
@@ -85,8 +85,8 @@ export class StateTable {
 
   /** The successors of `state` under an operation, excluding `state`. There can be several if the result is unknown. */
   outcomes(state: number, kind: number): readonly number[] {
-    const key = `${state} ${kind}`;
-    let successors = this.#outcomes.get(key);
+    const byState: Map<number, readonly number[]> = (this.#outcomes[kind] ??= new Map());
+    let successors = byState.get(state);
     if (successors === undefined) {
       const { f, args, result } = this.#kinds[kind] as OperationKind;
       const next =
@@ -96,7 +96,7 @@ export class StateTable {
       successors = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
         (successor) => successor >= 0 && successor !== state,
       );
-      this.#outcomes.set(key, successors);
+      byState.set(state, successors);
     }
     return successors;
   }
