@@ -5,10 +5,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cacheDirectory } from '@synod/tlc/internal';
 
-const sources = fileURLToPath(new URL('../../etcd', import.meta.url));
-
-/** The programs of the Go module and their packages. Only `etcd` links the etcd server. */
-const packages = { etcd: '.', recipes: './recipes', etcdctl: 'go.etcd.io/etcd/etcdctl/v3' };
+/** The programs of the Go modules and their packages. Only `etcd` links the etcd server. */
+const packages = { etcd: '.', recipes: './recipes', etcdctl: 'go.etcd.io/etcd/etcdctl/v3', porcupine: '.' };
 
 /** Finds `go` on PATH or in its default install directory, which Go's installer does not add to PATH. */
 export const findGo = (): string | undefined =>
@@ -24,6 +22,8 @@ export function buildGoProgram(
   name: keyof typeof packages,
   onProgress: (text: string) => void = () => {},
 ): string {
+  const module = name === 'porcupine' ? name : 'etcd';
+  const sources = fileURLToPath(new URL(`../../${module}`, import.meta.url));
   const hash = createHash('sha256');
   const files = readdirSync(sources, { recursive: true, encoding: 'utf8' }).filter((file) =>
     /\.(?:go|mod|sum)$/.test(file),
@@ -34,7 +34,7 @@ export function buildGoProgram(
   if (existsSync(program)) return program;
   const go = findGo();
   if (go === undefined) throw new Error(`${name} cannot be built, because Go is not installed`);
-  onProgress(`building ${name} from its Go module, which takes a few minutes the first time …`);
+  onProgress(`building ${name} from its Go module, which can take a few minutes the first time …`);
   mkdirSync(cacheDir, { recursive: true });
   const temporary = `${program}.${process.pid}`;
   const args = ['build', '-buildvcs=false', '-ldflags=-s', '-o', temporary, packages[name]];

@@ -5,6 +5,7 @@ import { thousands } from '@synod/tla/internal';
 import { writeLargeDot } from '../inputs/large-inputs.js';
 import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { concurrentBenchmarks } from './concurrent-runs.js';
+import { historyBenchmarks } from './histories.js';
 import { longTraceBenchmarks } from './long-traces.js';
 import { lengthBenchmarks, publicBenchmarks } from './paired-traces.js';
 import { partitionBenchmarks } from './partition.js';
@@ -46,6 +47,7 @@ export async function createBenchmarks(
     concurrent: () => Promise.resolve(concurrentBenchmarks(bench)),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
     reducer: () => Promise.resolve([reducerBenchmark(bench)]),
+    history: () => Promise.resolve(historyBenchmarks(bench)),
     partition: () => partitionBenchmarks(bench),
     growth: () => growthBenchmarks(bench, withLarge),
   };

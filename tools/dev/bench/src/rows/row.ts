@@ -43,6 +43,7 @@ export const groups = [
   'partition',
   'raft',
   'reducer',
+  'history',
   'growth',
 ] as const;
 
