@@ -138,17 +138,21 @@ export function linearize(
   // any number of times, there is nothing to spend, and every real linearization remains. So an operation at which that
   // relaxed search is stuck is impossible. It is the first one if the exact search has linearized all before it.
   let relaxed: SearchResult | undefined;
-  const refute = (): StuckResult | undefined => {
+  const cutShort = (): Outcome | undefined => {
     if (relaxed === undefined) {
       const reusing = levelsOf(true);
       relaxed = { ...search(reusing, budget, initialStates), steps: reusing.steps };
     }
-    return relaxed.type === 'stuck' && relaxed.operation === levels.frontier ? relaxed : undefined;
+    if (relaxed.type === 'stuck')
+      return relaxed.operation === levels.frontier ? levels.stuck(relaxed) : undefined;
+    // Relaxed steps are far cheaper, so a retry with more of them is the better bet.
+    const needsSteps = relaxed.type === 'unknown' && relaxed.reason === 'steps';
+    return needsSteps && levels.stalledSteps > budget.maxSteps / 16 ? relaxed : undefined;
   };
   const isUnbounded = ({ operation, to }: OperationSpan): boolean =>
     to === Infinity && flows?.byOperation.get(operation)?.accumulates === true;
   const mayRelax = flows !== undefined && !presumes && !spans.some(isUnbounded);
-  const outcome = search(levels, budget, initialStates, mayRelax ? refute : undefined);
+  const outcome = search(levels, budget, initialStates, mayRelax ? cutShort : undefined);
   const steps = levels.steps + (relaxed?.steps ?? 0);
   if (outcome.type !== 'stuck' || flows === undefined) return { ...outcome, steps };
   return { ...outcome, hasAllStates: outcome.hasAllStates && outcome.operation === explained, steps };
@@ -166,12 +170,12 @@ function shortcutsFor(
   return explained !== undefined && flows?.isOrderObservable === true ? undefined : flows;
 }
 
-/** @param refute returns a failure with a superset of the states, if the deepest level is known to be impassable */
+/** @param cutShort may end a search that has stalled */
 function search(
   levels: Levels,
   budget: Budget,
   initialStates: readonly unknown[],
-  refute?: () => StuckResult | undefined,
+  cutShort?: () => Outcome | undefined,
 ): Outcome {
   for (const start of initialStates) {
     if (levels.addInitial(start)) return { type: 'linearizable', placed: [] };
@@ -181,8 +185,8 @@ function search(
   let depth = 0;
   for (let iteration = 1; ; iteration++) {
     if (levels.expand(levels.thriftiest(depth))) return { type: 'linearizable', placed: levels.placed };
-    const bound = levels.isStalled ? refute?.() : undefined;
-    if (bound !== undefined) return levels.stuck(bound);
+    const early = levels.stalledSteps > stallSteps ? cutShort?.() : undefined;
+    if (early !== undefined) return early;
     if (levels.memoryUsage > budget.maxConfigurations) return { type: 'unknown', reason: 'memory' };
     if (levels.steps > budget.maxSteps) return { type: 'unknown', reason: 'steps' };
     if (iteration % 16 === 0 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
@@ -233,9 +237,9 @@ class Levels {
     return (this.#levels.at(-1) as Level).completion.operation;
   }
 
-  /** Whether the search makes no progress, and has operations of unknown outcome to blame. */
-  get isStalled(): boolean {
-    return this.steps - this.#stepsAtFrontier > stallSteps && this.#hasUsedUnknown;
+  /** The steps since the search reached a new level; 0 if no operation of unknown outcome can be to blame. */
+  get stalledSteps(): number {
+    return this.#hasUsedUnknown ? this.steps - this.#stepsAtFrontier : 0;
   }
 
   size(depth: number): number {
@@ -247,8 +251,7 @@ class Levels {
    * order would do may be missed much later, and backtracking that far takes exponential time.
    */
   thriftiest(deepest: number): number {
-    const spent = this.steps - this.#stepsAtFrontier;
-    if (!this.#hasUsedUnknown || spent === 0 || spent > thrift.steps) return deepest;
+    if (this.stalledSteps === 0 || this.stalledSteps > thrift.steps) return deepest;
     const costAt = (depth: number): number =>
       this.#levels[depth]?.waiting.find(({ configurations }) => configurations.length > 0)?.cost ?? Infinity;
     let best = deepest;
@@ -346,7 +349,11 @@ class Levels {
     }
   }
 
-  /** The result of a failed search: the first operation that no configuration could linearize. */
+  /**
+   * The result of a failed search: the first operation that no configuration could linearize.
+   *
+   * @param bound for an unfinished search, the failure of a relaxed one, which has a superset of its states
+   */
   stuck(bound?: StuckResult): Outcome {
     const { completion, seen } = this.#levels.at(-1) as Level;
     const stateIds = new Set([...seen.keys()].map((key) => Math.floor(key / maxSlotSets)));

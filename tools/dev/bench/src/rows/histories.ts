@@ -17,7 +17,10 @@ export function historyBenchmarks({ root, scratch }: BenchContext): readonly Ben
     const verdict = hasPhantom ? 'read.* -1 cannot be linearized' : ': linearizable';
     const variant = (name: string, history: string): Variant => ({
       name,
-      command: { ...synodCommand(root, ['history', history], [verdict]), exitCode: hasPhantom ? 1 : 0 },
+      command: {
+        ...synodCommand(root, ['history', history, '--timeout', '600'], [verdict]),
+        exitCode: hasPhantom ? 1 : 0,
+      },
     });
     return {
       id: `history-${id}-${operations}`,
