@@ -34,7 +34,7 @@ export function resultTable(results: readonly BenchmarkResult[]): string {
 /** Some goals are about CPU time, so their table has more columns. */
 function resultGrid(results: readonly BenchmarkResult[]): { head: Cells; rows: readonly ResultRow[] } {
   const hasCpu = results.some(({ benchmark }) =>
-    ['small', 'validate', 'lengths', 'public', 'concurrent'].includes(benchmark.group),
+    ['small', 'validate', 'lengths', 'public', 'concurrent', 'history'].includes(benchmark.group),
   );
   return {
     head: hasCpu ? [...headings, 'CPU (s)', 'Baseline CPU (s)', 'Baseline RSS'] : headings,
