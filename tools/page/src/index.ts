@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { escapeInvisible } from '@synod/conformance/text/internal';
 import type { BundledFiles } from './bundled-files.js';
 import { sharingTexts } from './shared-texts.js';
+import { withinBudget } from './state-budget.js';
 import type { PageContent } from './types.js';
 
 export type { BallotMarks, PageContent, StateText, TraceStep, ValidatedTrace } from './types.js';
@@ -21,7 +22,7 @@ export { toValidatedTrace } from './worker/validate-trace.js';
 export function pageText(content?: PageContent): string {
   const page = readFileSync(new URL('./page.html', import.meta.url), 'utf8');
   if (content === undefined) return page;
-  const { judged: results, coverage, problems, ...rest } = content;
+  const { judged: results, coverage, problems, ...rest } = withinBudget(content);
   // Escape invisible characters in data that comes from traces. File contents stay unchanged.
   const escaped = escapeInvisible({ judged: results, coverage, problems });
   // Escape `<`, so that the data cannot close the script element.

@@ -157,6 +157,8 @@ export interface SpecificationViewState {
   readonly verdict?: Verdict;
   /** Set if the path is a counterexample. `states` then has all of its states. */
   readonly violation?: Violation;
+  /** The number of first states that a report leaves out of `path` and `states`, because of their size. */
+  readonly omittedStates?: number;
 }
 
 /** What a counterexample violates, and why. */
@@ -202,6 +204,8 @@ export interface ValidatedTrace {
   readonly steps: readonly TraceStep[];
   /** The number of steps that the specification allows. The next step, if any, is the divergence, or follows a violated invariant. */
   readonly allowed: number;
+  /** The number of states that are left out because of their size. */
+  readonly omittedStates?: number;
   /** For a partitioned log, the instances in `report.instances.reports`. The log itself has no steps. */
   readonly instances?: readonly ValidatedTrace[];
 }

@@ -1,24 +1,28 @@
 // Runs that the page shows as they were found, so that it need not be able to evaluate their specification.
-import { thousands } from '@synod/tla/internal';
-import type { EnabledStep, Path, ValidatedTrace, Violation } from '../types.js';
+import { counted, thousands } from '@synod/tla/internal';
+import type { EnabledStep, Path, SpecificationViewState, ValidatedTrace, Violation } from '../types.js';
 
 export interface GivenRun {
   readonly steps: readonly EnabledStep[];
   readonly violation?: Violation | undefined;
-  /** Set for a trace: the number of its events up to each state. */
+  /** Set for a trace: the number of its events up to each state. Also set for the end of a behaviour. */
   readonly positions?: readonly number[];
 }
 
 export function checkedRun(
-  behaviour: (Path & { readonly violation?: Violation }) | undefined,
+  behaviour: (Path & Pick<SpecificationViewState, 'violation' | 'omittedStates'>) | undefined,
 ): GivenRun | undefined {
-  const { path = [], states = [], violation } = behaviour ?? {};
+  const { path = [], states = [], violation, omittedStates } = behaviour ?? {};
   const steps = states.map((state, index) => ({
     label: index === 0 ? '' : (path[index] ?? ''),
     to: -1,
     state,
   }));
-  return steps.length === 0 ? undefined : { steps, violation };
+  const [first, ...rest] = steps;
+  if (first === undefined || omittedStates === undefined) return first && { steps, violation };
+  // Like a trace, it does not start in an initial state, so it cannot be replayed.
+  const start: EnabledStep = { ...first, label: `after ${counted(omittedStates, 'step')}`, isObserved: true };
+  return { steps: [start, ...rest], violation, positions: [...steps.keys()] };
 }
 
 /** Undoes `escapeInvisible`, whose escapes are not TLA+. */

@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { ErrorMessage, Progress, ViewHeader } from '../components/common.js';
 import { GroupedMenu } from '../components/grouped-menu.js';
@@ -115,6 +115,12 @@ export function RunNotices({ scene }: { scene: Scene }): JSX.Element {
         <p class={isViolation(report) ? 'error' : 'notice'}>
           {verdictText(report)} This run follows the events that are allowed.{' '}
           <a href={navigation.linkTo('logs')}>Show the trace</a>
+        </p>
+      )}
+      {checked?.omittedStates !== undefined && result === undefined && run.steps[0]?.isObserved === true && (
+        <p class="notice">
+          To stay small, this report leaves out the first {counted(checked.omittedStates, 'state')}. State 1
+          here is state {thousands(checked.omittedStates + 1)} of the behaviour.
         </p>
       )}
       <Warnings warnings={result?.warnings ?? model?.warnings ?? []} />

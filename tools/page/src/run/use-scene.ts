@@ -52,9 +52,14 @@ export function useScene(props: SceneProps): Scene {
   const found = useMemo(() => checkedRun(search.result), [search.result]);
   const reported = useMemo(() => checkedRun(checked), [checked]);
   const observed = useMemo(() => observedRun(validation.result), [validation.result]);
+  const forked = useMemo(() => reported?.positions && { ...reported, violation: undefined }, [reported]);
   const given =
     found ??
-    (hasGivenRun(workspace) ? (observed ?? reported) : workspace.from === undefined ? undefined : observed);
+    (hasGivenRun(workspace)
+      ? (observed ?? reported)
+      : workspace.from === undefined
+        ? undefined
+        : (observed ?? forked));
   const status = useModel(source, off);
   const { model } = status;
   const run = useRun(model, workspace, update, given);

@@ -1,7 +1,7 @@
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { InstancesReport, TraceReport } from '@synod/conformance/internal';
 import { filesText, instancesText, recordsText } from '@synod/conformance/text/internal';
-import { thousands } from '@synod/tla/internal';
+import { counted, thousands } from '@synod/tla/internal';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
@@ -198,7 +198,13 @@ function warningsOf({ cfg, warnings, unchecked = [] }: TraceReport): readonly st
 }
 
 function omissionsOf(result: ValidatedTrace): readonly string[] {
-  const { report, steps, allowed } = result;
+  const { report, steps, allowed, omittedStates } = result;
+  if (omittedStates !== undefined) {
+    const kept = steps.filter(({ state }) => state !== undefined).length;
+    return [
+      `To stay small, this page leaves out ${counted(omittedStates, 'state')}, and keeps those after ${counted(kept, 'step')}.`,
+    ];
+  }
   if (paxosViewOf(result) === undefined || steps.length === report.events) return [];
   const which = allowed < steps.length ? 'far from the rejected line' : 'at the end of the run';
   return [`The list and the diagrams leave out ${thousands(report.events - steps.length)} events ${which}.`];
@@ -382,7 +388,7 @@ function CurrentState(props: TracePosition): JSX.Element {
         <Panel title={title}>
           <p class="muted">
             This state was not retained. States are kept only for the last 500 steps and for the steps that
-            the divergence depends on.
+            the divergence depends on, and for fewer if they are large.
           </p>
         </Panel>
       )}

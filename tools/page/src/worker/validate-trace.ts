@@ -20,6 +20,7 @@ import { escapeInvisible, laneRows, listedRuns, orderedPrefixes } from '@synod/c
 import { InputError, type TlaValue } from '@synod/tla';
 import { toBallotState } from '../state/ballot-state.js';
 import { valueText } from '../state/values.js';
+import { withStates } from '../state-budget.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
 import { ballotMarks } from './ballot-marks.js';
 import { findCauses } from './causes.js';
@@ -44,7 +45,7 @@ const maxMarkedLength = 10_000;
 
 /**
  * The number of final events whose states are sent to the page. The states before and after each step that caused a
- * divergence are sent as well.
+ * divergence are sent as well. Large states are further limited by `withStates`.
  */
 const retainedStates = 500;
 
@@ -165,19 +166,22 @@ export function toValidatedTrace(
       while ((addedCounts[process] as number) < count) add(process);
   };
   addUpTo(cut.map((count, process) => count - walkStepCount(process)));
+  const states = new Map<number, () => StateText>();
+  if (start !== undefined) states.set(-1, () => stateText(space, start));
   const hidden = hiddenStepsByEvent(divergence?.prefixes[0]?.behaviour ?? []);
   for (const [index, { process, state }] of walkSteps.entries()) {
     for (const text of hidden.at(index - walkSteps.length) ?? []) steps.push({ text, isHidden: true });
     const isCause = causes?.has(index) === true;
     const keepsState =
       isCause || causes?.has(index + 1) === true || index >= walkSteps.length - retainedStates;
-    add(process, { ...(keepsState && { state: stateText(space, state) }), ...(isCause && { isCause }) });
+    if (keepsState) states.set(steps.length, () => stateText(space, state));
+    add(process, { ...(isCause && { isCause }) });
   }
   const allowed = steps.length;
   // The diverging event comes next, whichever process recorded it.
   if (divergence !== undefined) add(Math.max(0, order.processes.indexOf(divergence.first.process ?? '')));
   addUpTo(order.counts);
-  return { report, start: start === undefined ? undefined : stateText(space, start), steps, allowed };
+  return withStates({ report, start: undefined, steps, allowed }, states);
 }
 
 type Validation = ModelValidation['validation'];

@@ -187,9 +187,10 @@ async function resultPage(result: Result): Promise<string> {
     const verdict = `<td${row.conclusion.verdict === 'violated' ? ' class="violation"' : ''}>${escapeXml(verdictText(row, repeats[i]))}`;
     return `<tr><td>${[link, ...figures(row)].join('<td>')}${verdict}`;
   });
+  const sharers = rows.filter(({ test }) => (test.failure ?? test.error) !== undefined).length || 1;
   const sections = rows.map((row, i) => {
     const summary = `<summary><b>${escapeXml(row.test.name)}</b> ${escapeXml(verdictText(row, repeats[i]))}</summary>`;
-    return `<details${hasPassed(row) || repeats[i] ? '' : ' open'}>${summary}${preformatted(detailText(row), ` id="row-${i}"`)}</details>`;
+    return `<details${hasPassed(row) || repeats[i] ? '' : ' open'}>${summary}${preformatted(detailText(row), ` id="row-${i}"`, sharers)}</details>`;
   });
   const overview = [
     `<section id="overview" class="frame"><h1>synod check: ${totals(rows)}</h1>`,
