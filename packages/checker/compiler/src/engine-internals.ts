@@ -2,7 +2,17 @@ import type { Program } from './codegen/program.js';
 import type { Engine } from './engine.js';
 import type { EngineHeap } from './engine-heap.js';
 import type { Lowered } from './ir/model.js';
+import type { Memoizer } from './memo/memoizer.js';
+import type { MemoTable } from './memo/table.js';
 import type { ConcreteValue } from './values/types.js';
+
+export interface LoadedAction {
+  readonly next: Engine['next'];
+  /** The number of its disjuncts, with constant parameters expanded. */
+  readonly leaves: number;
+  /** Adds the read set of a memoized action to the mask of a table. */
+  readonly addReadsTo: (table: MemoTable) => void;
+}
 
 /** Encodes a state into `Engine.successor`. `build` runs with the engine's intern table. It may throw `RestartSearch`. */
 export type Encoder = (build: () => readonly ConcreteValue[]) => void;
@@ -19,7 +29,8 @@ interface Capabilities {
   readonly model?: { readonly lowered: Lowered; readonly plain: Engine };
   readonly walks?: WalkSupport;
   /** Runs the Next of another program on this engine's states. A `LayoutOverflow` leaves those valid. */
-  readonly loadNext?: (program: Program, isMemoized: boolean) => Engine['next'];
+  readonly loadNext?: (program: Program, isMemoized: boolean) => LoadedAction;
+  readonly memoizer?: () => Memoizer;
 }
 
 /** What random walks need of a compiled engine. */

@@ -10,7 +10,7 @@ export { findIgnoredInput, terminationOption, withTermination } from './checklis
 export { allowancesIn, checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered, newEngine } from './compile.js';
 export { findConditions } from './conditions/find.js';
-export { createJudge, type Judgement } from './conditions/judge.js';
+export { type Judgement, judgeAll } from './conditions/judge.js';
 export { defineExpression } from './define-expression.js';
 export { type OperatorRequest, withSearchEngine } from './engine.js';
 export { type EngineHeap, internedValues } from './engine-heap.js';

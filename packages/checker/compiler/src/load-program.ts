@@ -7,7 +7,7 @@ import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
 import { EngineHeap } from './engine-heap.js';
-import { addCapabilities, type WalkSupport } from './engine-internals.js';
+import { addCapabilities, type LoadedAction, type WalkSupport } from './engine-internals.js';
 import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
@@ -194,18 +194,24 @@ function createEngine(
   };
   addCapabilities(engine, {
     encode: (build) => withTable(() => build().forEach((value, index) => write[index]?.(value))),
+    memoizer: getMemoizer,
     loadNext: (other, isMemoized) =>
       nextOf(run(other.code, other.data as CodeData), withTable, isMemoized ? getMemoizer : undefined),
   });
   return { engine, parts };
 }
 
-function nextOf(code: unknown, withTable: WithTable, getMemoizer?: () => Memoizer): Engine['next'] {
+function nextOf(code: unknown, withTable: WithTable, getMemoizer?: () => Memoizer): LoadedAction {
   const leaves = withTable(() => splitNext(code as GeneratedEngine));
-  if (getMemoizer === undefined)
-    return (...call) => withTable(() => leaves.forEach(({ run }) => run(...call)));
-  const successors = withTable(() => new MemoizedSuccessors(getMemoizer(), leaves));
-  return (states, at, emit) => withTable(() => successors.generate(states, at, emit));
+  const memoizer = getMemoizer?.();
+  const successors = memoizer && withTable(() => new MemoizedSuccessors(memoizer, leaves));
+  return {
+    next: successors
+      ? (states, at, emit) => withTable(() => successors.generate(states, at, emit))
+      : (...call) => withTable(() => leaves.forEach(({ run }) => run(...call))),
+    leaves: leaves.length,
+    addReadsTo: (table) => withTable(() => leaves.forEach(({ reads }) => memoizer?.addReads(table, reads))),
+  };
 }
 
 /** The cfg file's VIEW and SYMMETRY. */

@@ -1,29 +1,25 @@
 // The phase of the option `conditions`, which lists the conditions of the actions that the model does not test.
 import {
-  createJudge,
   findConditions,
   formulaText,
   type Judgement,
+  judgeAll,
   runTimeSliced,
 } from '@synod/compiler/internal';
 import type { Job } from './job.js';
 import type { ConditionsResult } from './result.js';
 import type { Search } from './search.js';
 
-/** One for each condition, unless the phase was stopped. Undefined if it did not start. */
-export type Judgements = readonly Judgement[] | undefined;
+/** By the index of the condition, with gaps if the phase was stopped. Undefined if it did not start. */
+export type Judgements = readonly (Judgement | undefined)[] | undefined;
 
 export async function judgeConditions(job: Job, { explored, left = 0 }: Search): Promise<Judgements> {
   const { model, source, host, deadline, options } = job;
   const { nextAction } = model.lowered;
   if (nextAction === undefined || explored === undefined || explored.size === 0 || left > 0) return undefined;
-  const judgements: Judgement[] = [];
-  const judge = createJudge(nextAction, model, explored);
-  const work = (function* () {
-    for (const { formula } of findConditions(model.lowered, source.modules))
-      judgements.push(yield* judge(formula));
-    return true;
-  })();
+  const judgements: (Judgement | undefined)[] = [];
+  const conditions = findConditions(model.lowered, source.modules).map(({ formula }) => formula);
+  const work = judgeAll(conditions, nextAction, model, explored, judgements);
   const stop = { deadline, ...(options.signal && { signal: options.signal }) };
   await host.aroundSearch((onInterrupt) =>
     runTimeSliced(

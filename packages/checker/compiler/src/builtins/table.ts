@@ -1,4 +1,4 @@
-import { type Operation, predicate, pure } from '../builtins/operation.js';
+import { effectful, type Operation, predicate, pure } from '../builtins/operation.js';
 import { earlyReadRemedy } from '../diagnose/unassigned.js';
 import { typeRemedy } from '../diagnose/values.js';
 import { readOperations } from '../incremental/reads.js';
@@ -47,6 +47,9 @@ function foldSet(step: FoldStep, base: Value, set: Value, span: Span): Value {
   return elementsOf(set, span).reduce<Value>((accumulator, element) => step(element, accumulator), base);
 }
 
+/** For each Boolean, the numbers of the conditions for which `observed condition` has seen another value. */
+export const mismatches: Readonly<Record<`${boolean}`, Set<Value>>> = { true: new Set(), false: new Set() };
+
 /** The operators of the language and of the standard modules, keyed by their names in the syntax tree. */
 export const operations: ReadonlyMap<string, Operation> = new Map(
   Object.entries({
@@ -65,6 +68,12 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     'unassigned variable': pure.unary((name, span) => {
       const variable = textOf(name as InternedValue);
       return fail(span, `${variable} is used before it is assigned${earlyReadRemedy(variable, span)}`);
+    }),
+    // Nor is this. Its side effect keeps every cache from hiding an evaluation.
+    'observed condition': effectful.binary((number, value) => {
+      if (value !== true) mismatches.true.add(number);
+      if (value !== false) mismatches.false.add(number);
+      return value;
     }),
     '~': predicate.unary((value, span) => !requireBoolean(value, span)),
     '=>': predicate.binary((left, right, span) => !requireBoolean(left, span) || requireBoolean(right, span)),

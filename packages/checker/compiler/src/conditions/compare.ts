@@ -1,46 +1,89 @@
 // Compares the successors of a state before and after a condition is replaced.
 import { EvaluationError } from '@synod/tla';
-import type { Program } from '../codegen/program.js';
+import type { Program, ProgramData } from '../codegen/program.js';
 import type { Engine } from '../engine.js';
-import { capabilitiesOf } from '../engine-internals.js';
+import { capabilitiesOf, type LoadedAction } from '../engine-internals.js';
 import type { Formula } from '../ir/formula.js';
 
 /** The disjuncts of Next that contain a condition, before and after it is replaced, and the rest. */
-export type Replacement = Readonly<Record<'original' | 'replaced' | 'others', readonly Formula[]>>;
+export interface Replacement {
+  readonly original: readonly Formula[];
+  readonly replaced: readonly Formula[];
+  readonly others: Formula[];
+}
 
-/** Whether a state keeps its successors. A replacement that cannot be evaluated there does not keep them. */
-type Comparison = (replacement: Replacement, states: Int32Array, at: number) => boolean;
+/** Evaluates actions on the states of one engine. */
+export interface Steps {
+  /** Compiles an action on first use. */
+  load(action: Formula): LoadedAction;
+  /** The words of the successors. An action is evaluated once for consecutive calls with the same state. */
+  successors(action: Formula, states: Int32Array, at: number): readonly number[];
+  isSame(a: readonly number[], b: readonly number[]): boolean;
+}
 
-export function createComparison(engine: Engine, compile: (action: Formula) => Program): Comparison {
+type Evaluated = LoadedAction & { states: Int32Array | undefined; at: number; words: readonly number[] };
+
+const none: readonly number[] = [];
+
+export function createSteps(engine: Engine, compile: (action: Formula) => Program): Steps {
   const { width, successor, memory } = engine;
   const { loadNext } = capabilitiesOf(engine);
-  const loaded = new WeakMap<Formula, Engine['next'] | undefined>();
-  const successors = (actions: readonly Formula[], states: Int32Array, at: number): number[] => {
-    const words: number[] = [];
-    const emit = (): void => {
-      for (let i = 0; i < width; i++) words.push(successor[i] as number);
-    };
-    for (const action of actions) {
-      if (!loaded.has(action)) loaded.set(action, loadNext?.(compile(action), memory !== undefined));
-      (loaded.get(action) as Engine['next'])(states, at, emit);
-    }
-    return words;
+  const loaded = new WeakMap<Formula, Evaluated>();
+  const loadFirst = (action: Formula): Evaluated => {
+    const program = compile(action);
+    const isMemoized = memory !== undefined && (program.data as ProgramData).isMemoized;
+    return { ...(loadNext?.(program, isMemoized) as LoadedAction), states: undefined, at: -1, words: none };
   };
-  const isSame = (a: number[], b: number[]): boolean => includes(a, b, width) && includes(b, a, width);
-  return ({ original, replaced, others }, states, at) => {
-    const before = successors(original, states, at);
-    let after: number[];
-    try {
-      after = successors(replaced, states, at);
-    } catch (error) {
-      if (error instanceof EvaluationError) return false;
-      throw error;
-    }
-    if (isSame(before, after)) return true;
-    // Another action may take the same step.
-    const rest = successors(others, states, at);
-    return isSame(before.concat(rest), after.concat(rest));
+  const load = (action: Formula): Evaluated => loaded.getOrInsertComputed(action, loadFirst);
+  let words: number[] = [];
+  const emit = (): void => {
+    for (let i = 0; i < width; i++) words.push(successor[i] as number);
   };
+  return {
+    load,
+    successors(action, states, at) {
+      const last = load(action);
+      if (last.at === at && last.states === states) return last.words;
+      words = [];
+      last.next(states, at, emit);
+      last.states = states;
+      last.at = at;
+      last.words = words;
+      return words;
+    },
+    isSame: (a, b) => includes(a, b, width) && includes(b, a, width),
+  };
+}
+
+/** Whether a state keeps its successors. A replacement that cannot be evaluated there does not keep them. */
+export function keepsSuccessors(
+  steps: Steps,
+  { original, replaced, others }: Replacement,
+  states: Int32Array,
+  at: number,
+): boolean {
+  const successors = (actions: readonly Formula[]): readonly number[] =>
+    none.concat(...actions.map((action) => steps.successors(action, states, at)));
+  let before = successors(original);
+  let after: readonly number[];
+  try {
+    after = successors(replaced);
+  } catch (error) {
+    if (error instanceof EvaluationError) return false;
+    throw error;
+  }
+  if (steps.isSame(before, after)) return true;
+  // Other actions may take the same steps. The last one that did is tried first.
+  for (const [index, other] of others.entries()) {
+    const rest = steps.successors(other, states, at);
+    if (rest.length === 0) continue;
+    before = before.concat(rest);
+    after = after.concat(rest);
+    if (!steps.isSame(before, after)) continue;
+    if (index > 0) others.unshift(...others.splice(index, 1));
+    return true;
+  }
+  return false;
 }
 
 /** Each search starts at the previous match, so lists of states in the same order take linear time. */

@@ -6,14 +6,14 @@ import { operations } from '../builtins/table.js';
 import { emitProgram, type Program, type ProgramData } from '../codegen/program.js';
 import type { CompiledModel } from '../compile.js';
 import { contains } from '../ir/analysis.js';
-import { constant, type Formula } from '../ir/formula.js';
-import { replaceThroughCalls } from '../ir/substitute.js';
+import { type Formula } from '../ir/formula.js';
 import { LayoutOverflow } from '../memo/state-layout.js';
 import { buildPlan } from '../plan/planner.js';
 import type { ExploredGraph } from '../search/state-graph.js';
-import { createComparison, type Replacement } from './compare.js';
+import { createSteps, keepsSuccessors, type Replacement } from './compare.js';
 import { disjunctsOf } from './disjuncts.js';
-import { isSamePlace } from './find.js';
+import { createScreen } from './screen.js';
+import { type Trial, trialsOf } from './trials.js';
 
 /** The values that can replace a condition, of which a tested one has none, or the reason why they are unknown. */
 export type Judgement = readonly boolean[] | string;
@@ -22,46 +22,68 @@ export type Judgement = readonly boolean[] | string;
 const sampleStates = 256;
 const batchStates = 64;
 
-/** Returns a function that judges a condition of `next`, and yields after each batch of states. */
-export function createJudge(
+/**
+ * Judges the conditions of `next` in one pass over the states, and yields after each batch of them.
+ *
+ * @param judgements receives the judgement of each condition as soon as it is known
+ */
+export function* judgeAll(
+  conditions: readonly Formula[],
   next: Formula,
   model: CompiledModel,
   graph: ExploredGraph,
-): (condition: Formula) => Generator<undefined, Judgement> {
-  const { lowering } = model.lowered;
-  const isRepeatable = !contains(next, hasLastingEffect);
-  const disjuncts = disjunctsOf(next, lowering);
-  const keepsSteps = stateTest(model, graph);
-  function* keepsAllSteps(replacement: Replacement): Generator<undefined, boolean> {
-    for (const stride of new Set([Math.ceil(graph.size / sampleStates), 1])) {
-      for (let state = 0, count = 0; state < graph.size; state += stride) {
-        if (count++ % batchStates === 0) yield;
-        if (!keepsSteps(replacement, state)) return false;
-      }
-    }
+  judgements: (Judgement | undefined)[],
+): Generator<undefined, true> {
+  if (contains(next, hasLastingEffect)) {
+    judgements.push(
+      ...conditions.map(() => 'the actions have side effects, such as TLCGet or RandomElement'),
+    );
     return true;
   }
-  return function* ({ span }) {
-    if (!isRepeatable) return 'the actions have side effects, such as TLCGet or RandomElement';
-    // An operator argument has the same place as the body of its LAMBDA.
-    const isTarget = (part: Formula): boolean => part.op !== 'lambda' && isSamePlace(part.span, span);
-    const original = disjuncts.filter((action) => contains(action, isTarget));
-    const others = disjuncts.filter((action) => !original.includes(action));
-    const values: boolean[] = [];
+  const { lowering } = model.lowered;
+  const disjuncts = disjunctsOf(next, lowering);
+  const { steps, keepsSteps } = stateTest(model, graph);
+  const trials: Trial[] = [];
+  const rivalsOf = ({ index }: Trial): readonly Trial[] => trials.slice(2 * index, 2 * index + 2);
+  const test = (trial: Trial, state: number): void => {
     try {
-      for (const value of [true, false]) {
-        const replace = (part: Formula) => (isTarget(part) ? constant(value, span) : undefined);
-        const replaced = original.map((action) => replaceThroughCalls(action, replace, lowering, 'all'));
-        if (yield* keepsAllSteps({ original, replaced, others })) values.push(value);
-      }
+      if (!trial.isOpen || keepsSteps(trial, state)) return;
+      trial.isOpen = false;
+      if (rivalsOf(trial).every(({ isOpen }) => !isOpen)) judgements[trial.index] = [];
     } catch (error) {
       // For example, a replacement can make a set too large to enumerate.
       if (!(error instanceof InputError || error instanceof LayoutOverflow || isOutOfMemory(error)))
         throw error;
-      return `replacing the condition on line ${span.line} exceeds a limit`;
+      for (const rival of rivalsOf(trial)) rival.isOpen = false;
+      judgements[trial.index] = `replacing the condition on line ${trial.span.line} exceeds a limit`;
     }
-    return values;
   };
+  for (const [index, { span }] of conditions.entries()) {
+    trials.push(...trialsOf(index, span, disjuncts, lowering));
+    yield;
+  }
+  const stride = Math.ceil(graph.size / sampleStates);
+  for (let state = 0; state < graph.size; state += stride) {
+    for (const trial of trials.filter(({ isOpen }) => isOpen)) yield void test(trial, state);
+  }
+  const screens = (stride === 1 ? [] : disjuncts).flatMap(
+    (disjunct) => createScreen(disjunct, trials, { engine: graph.engine, steps, lowering }) ?? [],
+  );
+  for (let state = 0; state < graph.size && screens.length > 0; state++) {
+    if (state % batchStates === 0) {
+      if (!trials.some(({ isOpen }) => isOpen)) break;
+      yield;
+    }
+    const states = graph.words(state);
+    const at = graph.at(state);
+    for (const suspectsIn of screens) for (const { trial } of suspectsIn(states, at)) test(trial, state);
+  }
+  const untested = Map.groupBy(
+    trials.filter(({ isOpen }) => isOpen),
+    ({ index }) => index,
+  );
+  for (const [index, open] of untested) judgements[index] = open.map(({ value }) => value);
+  return true;
 }
 
 /** Printing changes no value, and its output is discarded outside the search. */
@@ -72,22 +94,24 @@ function stateTest({ lowered, programs, engine: plain }: CompiledModel, graph: E
   const { sets, isMemoized: memo } = programs.values.data as ProgramData;
   // No replacement is larger than the model, but together they would exceed its size limit.
   const lowering = { ...lowered.lowering, count: () => undefined };
+  const unused = { constraints: [], actionConstraints: [], view: undefined, symmetry: undefined };
   const checks = { invariants: [], properties: [], probes: [], assumptions: [], fairness: [] };
   const compile = (action: Formula): Program => {
     const next = buildPlan(action, { lowering, variables: lowered.variables }, 'Next');
-    return emitProgram({ ...lowered, ...checks, lowering, next }, { labels: false, memo, sets });
+    return emitProgram({ ...lowered, ...checks, ...unused, lowering, next }, { labels: false, memo, sets });
   };
   graph.engine.catchUp?.();
-  const compare = createComparison(graph.engine, compile);
-  const compareUnpacked = createComparison(plain, compile);
-  return (replacement: Replacement, state: number): boolean => {
+  const steps = createSteps(graph.engine, compile);
+  const unpackedSteps = createSteps(plain, compile);
+  const keepsSteps = (replacement: Replacement, state: number): boolean => {
     try {
-      return compare(replacement, graph.words(state), graph.at(state));
+      return keepsSuccessors(steps, replacement, graph.words(state), graph.at(state));
     } catch (error) {
       if (!(error instanceof LayoutOverflow)) throw error;
       // The encoding of the search has room only for the values that the search met.
       if (!plain.encode(graph.engine.decode(graph.words(state), graph.at(state)))) throw error;
-      return compareUnpacked(replacement, plain.successor.slice(), 0);
+      return keepsSuccessors(unpackedSteps, replacement, plain.successor.slice(), 0);
     }
   };
+  return { steps, keepsSteps };
 }

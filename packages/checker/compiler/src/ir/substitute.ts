@@ -51,7 +51,7 @@ export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, co
  */
 export function replaceThroughCalls(
   root: Formula,
-  replacementOf: (formula: Formula) => Formula | undefined,
+  replacementOf: (formula: Formula, copyParts: (formula: Formula) => Formula) => Formula | undefined,
   { facts: analysis, nextId }: Lowering,
   scope: 'all' | 'state' = 'state',
 ): Formula {
@@ -66,11 +66,11 @@ export function replaceThroughCalls(
     copied.body = copy(definition.body);
     return copied;
   };
-  const copy = (formula: Formula): Formula =>
-    replacementOf(formula) ??
+  const copyParts = (formula: Formula): Formula =>
     mapChildren(formula, (child) =>
       'op' in child ? copy(child) : 'inner' in child ? copyDefinition(child) : child,
     );
+  const copy = (formula: Formula): Formula => replacementOf(formula, copyParts) ?? copyParts(formula);
   return copy(root);
 }
 
