@@ -5,6 +5,7 @@ import { thousands } from '@synod/tla/internal';
 import { writeLargeDot } from '../inputs/large-inputs.js';
 import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { concurrentBenchmarks } from './concurrent-runs.js';
+import { conditionsBenchmark } from './conditions.js';
 import { historyBenchmarks } from './histories.js';
 import { longTraceBenchmarks } from './long-traces.js';
 import { lengthBenchmarks, publicBenchmarks } from './paired-traces.js';
@@ -48,6 +49,7 @@ export async function createBenchmarks(
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
     reducer: () => Promise.resolve([reducerBenchmark(bench)]),
     history: () => Promise.resolve(historyBenchmarks(bench)),
+    conditions: () => Promise.resolve([conditionsBenchmark(bench)]),
     partition: () => partitionBenchmarks(bench),
     growth: () => growthBenchmarks(bench, withLarge),
   };

@@ -44,6 +44,7 @@ export const groups = [
   'raft',
   'reducer',
   'history',
+  'conditions',
   'growth',
 ] as const;
 
