@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { Specification } from '@synod/spec';
 import { openEngine } from '@synod/state-space/node/internal';
 import { afterAll, describe, expect, it } from 'vitest';
+import { checkWithoutSource } from '../test/without-source.js';
 import { exploreCompiled } from './sides/compiled.js';
 import type { TlcExport } from './sides/tlc-export.js';
-import { checkTranscription } from './transcription/check.js';
 import type { TranscriptionOptions, TranscriptionReport } from './transcription/report.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-checklist-'));
@@ -40,14 +40,14 @@ const check = (
   definitions: string,
   sections: string,
   options?: TranscriptionOptions,
-): Promise<TranscriptionReport> => checkTranscription(Count, write(definitions, sections), options);
+): Promise<TranscriptionReport> => checkWithoutSource(Count, write(definitions, sections), options);
 
 describe('the checks that a model supplies', () => {
   it('all pass for a correct model', async () => {
     const definitions = "ASSUME 1 < 2\nSmall == n <= 3\nGrows == [][n' > n]_n /\\ [](n = 1 => [](n > 0))";
     const operators = { Small: { formals: {}, value: (_: unknown, { n }: { n: number }) => n <= 3 } };
     const file = write(definitions, `INVARIANT Small PROPERTY Grows ${noDeadlock}`);
-    expect(await checkTranscription({ ...Count, operators }, file)).toMatchObject({
+    expect(await checkWithoutSource({ ...Count, operators }, file)).toMatchObject({
       verdict: 'conforms',
       unchecked: [],
     });
@@ -149,7 +149,7 @@ describe('a comparison with an export', () => {
     ['TLC was not asked to check', undefined, 'conforms', { status: 'waived' }],
   ])('names a liveness property that %s', async (_, verified, verdict, outcome) => {
     const file = write('Ends == <>(n = 3)', `PROPERTY Ends ${noDeadlock}`);
-    expect(await checkTranscription(Count, file, { tlc: await exportOf(file, verified) })).toMatchObject({
+    expect(await checkWithoutSource(Count, file, { tlc: await exportOf(file, verified) })).toMatchObject({
       verdict,
       unchecked: outcome === undefined ? [] : [{ name: 'Ends', ...outcome }],
     });
@@ -157,7 +157,7 @@ describe('a comparison with an export', () => {
 
   it('diverges on a deadlock', async () => {
     const file = write('', '');
-    expect(await checkTranscription(Count, file, { tlc: await exportOf(file) })).toMatchObject({
+    expect(await checkWithoutSource(Count, file, { tlc: await exportOf(file) })).toMatchObject({
       verdict: 'diverges',
       text: expect.stringMatching(/deadlock in the compiled specification .*\n {2}after 3 steps/),
     });
@@ -179,7 +179,7 @@ describe('a comparison with an export', () => {
   ])('%s', async (_, definitions, verdict, message) => {
     const file = write(definitions, noDeadlock);
     const specification = { ...Count, operators: { Small: { formals: {}, value: () => true } } };
-    expect(await checkTranscription(specification, file, { tlc: await exportOf(file) })).toMatchObject({
+    expect(await checkWithoutSource(specification, file, { tlc: await exportOf(file) })).toMatchObject({
       verdict,
       text: expect.stringMatching(message),
     });

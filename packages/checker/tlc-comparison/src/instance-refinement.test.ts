@@ -5,12 +5,12 @@ import { type Constants, type RefinementDefinition, type Specification, steps } 
 import { openModule } from '@synod/state-space/node/internal';
 import type { Config } from '@synod/tla';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { checkWithoutSource } from '../test/without-source.js';
 import { evaluateChecks, exploredChecklist } from './checklist.js';
 import { checkEquivalence } from './equivalence/check.js';
 import { compileWithRefinements } from './instance-refinement.js';
 import { exploreCompiled } from './sides/compiled.js';
 import type { CompiledResult } from './sides/result.js';
-import { checkTranscription } from './transcription/check.js';
 import type { TranscriptionOptions } from './transcription/report.js';
 
 type Counter = Specification<Constants, { n: number }>;
@@ -91,9 +91,9 @@ describe('checkTranscription checks a refinement against the instantiated module
       "n' = n + By",
     ],
   ])('%s', async (_, claim, module, refinement, conjunct) => {
-    const correct = await checkTranscription(counter('Fast', claim), module(2));
+    const correct = await checkWithoutSource(counter('Fast', claim), module(2));
     expect(correct).toMatchObject({ verdict: 'conforms', unchecked: [] });
-    const wrong = await checkTranscription(counter('Fast', claim), module(1));
+    const wrong = await checkWithoutSource(counter('Fast', claim), module(1));
     expect(wrong).toMatchObject({
       verdict: 'diverges',
       differences: [{ divergence: { refinement, above: 'Slow', mappedFrom: { n: 0 } } }],
@@ -103,7 +103,7 @@ describe('checkTranscription checks a refinement against the instantiated module
 
   it("names the abstract action that has the step's effect", async () => {
     const slow = "Init == n = 0\nAdd(k) == k < 2 /\\ n' = n + k\nNext == \\E k \\in 1..2 : Add(k)";
-    const { text, differences } = await checkTranscription(counter('Fast', S), withSlow(slow));
+    const { text, differences } = await checkWithoutSource(counter('Fast', S), withSlow(slow));
     expect(differences).toMatchObject([
       { abstractStep: { action: 'Add(2)' }, conjuncts: [{ text: 'k < 2' }] },
     ]);
@@ -119,12 +119,12 @@ describe('checkTranscription checks a refinement against the instantiated module
     const module = (by: number): string =>
       fast('S == INSTANCE Slow\nT == INSTANCE Third', { Slow, Third: adds(by) });
     const unchecked = [{ kind: 'refinement', name: 'S', status: 'waived' }];
-    expect(await checkTranscription(claims, module(2))).toMatchObject({ verdict: 'conforms', unchecked });
-    expect(await checkTranscription(claims, module(1))).toMatchObject({ verdict: 'diverges', unchecked });
+    expect(await checkWithoutSource(claims, module(2))).toMatchObject({ verdict: 'conforms', unchecked });
+    expect(await checkWithoutSource(claims, module(1))).toMatchObject({ verdict: 'diverges', unchecked });
   });
 
   it('lists a parameterized instance that has no refinement mapping', async () => {
-    const report = await checkTranscription(
+    const report = await checkWithoutSource(
       counter('Fast'),
       fast('S(i) == INSTANCE Slow', { Slow: adds(1) }),
     );
@@ -132,7 +132,7 @@ describe('checkTranscription checks a refinement against the instantiated module
   });
 
   it('finds a violation after a step that cannot be evaluated', async () => {
-    const report = await checkTranscription(counter('Fast', S), withSlow(adds('(2 \\div n)')));
+    const report = await checkWithoutSource(counter('Fast', S), withSlow(adds('(2 \\div n)')));
     expect(report.differences).toMatchObject([{ divergence: { mappedFrom: { n: 2 }, mappedTo: { n: 4 } } }]);
   });
 
@@ -141,8 +141,8 @@ describe('checkTranscription checks a refinement against the instantiated module
     let cached: CompiledResult | undefined;
     const keep: TranscriptionOptions['keep'] = async (_, compute) => (cached ??= compute());
     const other = counter('Fast', { name: 'S', above: { ...S.above, nextName: 'Other' } });
-    expect((await checkTranscription(counter('Fast', S), file, { keep })).verdict).toBe('conforms');
-    expect((await checkTranscription(other, file, { keep })).verdict).toBe('diverges');
+    expect((await checkWithoutSource(counter('Fast', S), file, { keep })).verdict).toBe('conforms');
+    expect((await checkWithoutSource(other, file, { keep })).verdict).toBe('diverges');
   });
 });
 
@@ -155,7 +155,7 @@ it.each([
   const refinements = code.refinements.map((refinement) =>
     mapping === 'n' ? refinement : { ...refinement, mapping: () => ({ n: 0 }) },
   );
-  const transcribed = await checkTranscription({ ...code, refinements }, file);
+  const transcribed = await checkWithoutSource({ ...code, refinements }, file);
   const program = {
     initialStates: [{ n: 0 }],
     successors: ({ n }: { n: number }) => (n < 4 ? [{ n: n + 2 }] : []),
@@ -165,7 +165,7 @@ it.each([
   expect(transcribed).toMatchObject({ verdict: mapping === 'n' ? 'conforms' : 'could not tell', unchecked });
   expect(conclusion).toMatchObject({ verdict: mapping === 'n' ? 'passed' : 'inconclusive', unchecked });
   const allow = ['no-abstract-step'] as const;
-  expect((await checkTranscription({ ...code, refinements }, file, { allow })).verdict).toBe('conforms');
+  expect((await checkWithoutSource({ ...code, refinements }, file, { allow })).verdict).toBe('conforms');
   expect((await checkEquivalence(file, program, { refines: ['S'], allow })).conclusion.verdict).toBe(
     'passed',
   );
@@ -209,7 +209,7 @@ Small == n < 9`);
 
 it('lets an operator use the whole state as a record', async () => {
   const All = { formals: {}, value: (_: Constants, s: { n: number }) => s };
-  const report = await checkTranscription(
+  const report = await checkWithoutSource(
     { ...counter('Fast'), operators: { All } },
     fast('All == [n |-> n]', {}),
   );

@@ -18,7 +18,7 @@ async function reportText(bug: SeededBug, options?: TranscriptionOptions, module
 describe('checkTranscription', () => {
   it('reports conformance and how much was compared', async () => {
     expect(await reportText({})).toBe(
-      'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 transitions, 8 operators with 260 values, invariants WithinCopies, refinement mappings S',
+      'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 transitions, 8 operators with 260 values, invariants WithinCopies, refinement mappings S\nnot checked: the formulas: without the option "source", the pass holds only for this model',
     );
   });
 
@@ -152,6 +152,6 @@ describe('a TLC export', () => {
     const { verdict, text } = await checkTranscription(Lock, lockFile('Lock.tla'), {
       graph: lockFile('export'),
     });
-    expect([verdict, text]).toEqual(['conforms', expect.stringMatching(/20 states, .* match TLC's$/)]);
+    expect([verdict, text]).toEqual(['conforms', expect.stringMatching(/20 states, .* match TLC's$/m)]);
   });
 });
