@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+
 import { relative, resolve, sep } from 'node:path';
 import { lower, lowerParametric } from '@synod/compiler/internal';
 import { loadModel } from '@synod/compiler/node/internal';

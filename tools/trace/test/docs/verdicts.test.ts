@@ -20,7 +20,7 @@ const commands: Record<FrontEnd, string> = {
   history: 'histories',
   schedules: '`assertSchedules`',
   files: '`check`',
-  conform: '`conform`',
+  conform: '`conform`, `toTranscribe`',
 };
 
 /** Each name of a table, with its comment. */
