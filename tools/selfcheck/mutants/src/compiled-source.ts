@@ -91,7 +91,7 @@ function withoutComments(text: string, comments: readonly Comment[], { start, en
 export interface Definition {
   readonly name: string;
   readonly node: AnyNode;
-  /** Whether the definition is an object literal, which assembles other definitions into a `Specification`. */
+  /** Whether the definition is an object literal or a call of `specification`, which assembles other definitions into a `Specification`. */
   readonly isSpecObject: boolean;
 }
 
@@ -102,7 +102,9 @@ export function* definitions({ program }: SourceFile): Iterable<Definition> {
     if (node?.type !== 'VariableDeclaration') continue;
     for (const declarator of node.declarations) {
       if (declarator.id.type !== 'Identifier') continue;
-      const isSpecObject = declarator.init?.type === 'ObjectExpression';
+      const { init } = declarator;
+      const callee = init?.type === 'CallExpression' && init.callee.type === 'Identifier' && init.callee.name;
+      const isSpecObject = init?.type === 'ObjectExpression' || callee === 'specification';
       yield { name: declarator.id.name, node: declarator, isSpecObject };
     }
   }

@@ -20,6 +20,7 @@ export interface Reach {
  */
 export function analyzeImpact(files: readonly SourceFile[]): (definition: string) => Reach {
   const stepDefinitions = new Set<string>();
+  const assumptions = new Set<string>();
   const users = new Map<string, Set<string>>();
   for (const file of files) {
     const imported = importedNames(file);
@@ -27,7 +28,10 @@ export function analyzeImpact(files: readonly SourceFile[]): (definition: string
     for (const { name, node, isSpecObject } of definitions(file)) {
       if (isSpecObject) {
         stepDefinitions.add(qualified(name));
-        for (const used of namesIn(node, isOperators)) stepDefinitions.add(qualified(used));
+        const used = namesIn(node, isPart('operators', 'invariants', 'assumptions'));
+        for (const part of used) (part === 'constants' ? assumptions : stepDefinitions).add(qualified(part));
+        for (const other of namesIn(node, isPart('operators', 'invariants')).difference(used))
+          assumptions.add(qualified(other));
         continue;
       }
       for (const used of namesIn(node, () => false)) {
@@ -39,22 +43,19 @@ export function analyzeImpact(files: readonly SourceFile[]): (definition: string
     const dependents = new Set([definition]);
     // Iterating over a Set also visits the elements that are added during the iteration.
     for (const name of dependents) for (const user of users.get(name) ?? []) dependents.add(user);
-    const reached = [...dependents];
-    const reachedStepDefinitions = reached.filter((name) => stepDefinitions.has(name));
-    const affectsOnlyConstants = reachedStepDefinitions.every((name) => name.endsWith('!constants'));
-    const kind =
-      reachedStepDefinitions.length === 0 ? 'operators' : affectsOnlyConstants ? 'constants' : 'steps';
-    return { what: kind, definitions: reached };
+    const reaches = (names: ReadonlySet<string>): boolean => !names.isDisjointFrom(dependents);
+    const kind = reaches(stepDefinitions) ? 'steps' : reaches(assumptions) ? 'constants' : 'operators';
+    return { what: kind, definitions: [...dependents] };
   };
 }
 
-/**
- * Whether this node is the `operators` list of a specification object. Everything else in that object affects states
- * and steps.
- */
-function isOperators(node: AnyNode): boolean {
-  const name = node.type === 'Property' ? node.key : node.type === 'VariableDeclarator' ? node.id : undefined;
-  return name?.type === 'Identifier' && name.name === 'operators';
+/** Recognizes some properties of a specification object, or the variables that hold them. */
+function isPart(...parts: readonly string[]): (node: AnyNode) => boolean {
+  return (node) => {
+    const name =
+      node.type === 'Property' ? node.key : node.type === 'VariableDeclarator' ? node.id : undefined;
+    return name?.type === 'Identifier' && parts.includes(name.name);
+  };
 }
 
 /** Maps the names imported from other transcriptions (TypeScript ports of TLA+ modules) to their qualified names. */
