@@ -35,7 +35,7 @@ export { partsReadBy } from './explain/reads.js';
 export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-logs.js';
 export { type ViolatingBehaviour, ViolationExplainer } from './explain/violation.js';
 export type { Access } from './footprint/accesses.js';
-export { type Footprint, FootprintAnalysis } from './footprint/footprints.js';
+export { type EntryAccesses, type Footprint, FootprintAnalysis } from './footprint/footprints.js';
 export {
   type EncodedState,
   type InPlaceChecks,

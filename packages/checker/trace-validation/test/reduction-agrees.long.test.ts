@@ -69,7 +69,7 @@ function compare(trace: Trace, original: StateSpace, invariants: boolean, contex
   const summary = (found: readonly SearchNode[]) =>
     maximalCuts(found).map(({ cut, states }) => [
       cut,
-      end || space !== original ? [] : matcher.closures(states).toSorted((a, b) => a - b),
+      end || space !== original ? [] : matcher.closures(states, []).toSorted((a, b) => a - b),
     ]);
   expect(summary(end ? [end] : deadEnds), context).toEqual(summary(nodes));
   const cutsOf = (found: readonly SearchNode[]) => maximalCuts(found).map(({ cut }) => cut);

@@ -64,6 +64,7 @@ const monotonic = new Map<string, readonly Trend[]>(
     '\\': [1, -1],
     '\\subseteq': [-1, 1],
     Cardinality: [1],
+    IsFiniteSet: [-1],
   }),
 );
 
@@ -155,10 +156,16 @@ export function isEmpty(formula: Formula | undefined, op: 'set' | 'tuple'): bool
   return formula?.op === op && subformulas(formula).length === 0;
 }
 
+/** `SUBSET S` or `[T -> SUBSET S]`, in which a value stays if its sets shrink. */
+function hasSubsets(set: Formula): boolean {
+  return set.op === 'functionSet' ? hasSubsets(set.range) : operandsOf(set, 'SUBSET') !== undefined;
+}
+
 function operatorReads(formula: Formula<'builtin'>, trend: Trend): Accesses {
   const { name, arguments: operands } = formula;
   const [left, right] = operands as [Formula, Formula];
   const place = placeOf(left);
+  if (name === '\\in' && hasSubsets(right)) return [...readsOf(left, -trend), ...readsOf(right, 0)];
   if (name === '\\in') return memberReads(left, right, trend, formula);
   if (name === '=' && isEmpty(right, 'set')) return readsOf(left, -trend);
   if (place && name === '=' && isEmpty(right, 'tuple')) return readAt(place, -trend, { aspect: 'length' });
@@ -182,9 +189,14 @@ function conditional(accesses: Accesses): Accesses {
 }
 
 function isAt(place: Place, formula: Formula | undefined): boolean {
-  const other = placeOf(formula);
+  return isSamePlace(place, placeOf(formula));
+}
+
+export function isSamePlace(place: Place, other: Place | undefined): boolean {
   if (other?.variable !== place.variable || other.keys.length !== place.keys.length) return false;
-  return place.keys.every((key, i) => isSameKey(key as Formula, other.keys[i] as Formula));
+  return place.keys.every(
+    (key, i) => key !== undefined && other.keys[i] !== undefined && isSameKey(key, other.keys[i]),
+  );
 }
 
 /** Two reads that look alike may differ, because their primes are dropped. */

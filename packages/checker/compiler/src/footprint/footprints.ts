@@ -1,9 +1,9 @@
-import { equal, modelValue, product, TlaSet, type TlaValue } from '@synod/tla';
+import { equal, lazy, modelValue, product, TlaSet, type TlaValue } from '@synod/tla';
 import { isExact, KnownParts, mayBeEqual, type PartialValue } from '@synod/tla/internal';
 import type { Formula, Local } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { planOfAction } from '../plan/query/specialize.js';
-import { type Access, readsOf, solve } from './accesses.js';
+import { type Access, isSamePlace, readsOf, solve } from './accesses.js';
 import { type Branch, branchesOf, type Clause } from './branches.js';
 import { type Bindings, evaluate } from './evaluate.js';
 import { changedInstances, type Family, familiesOf } from './instances.js';
@@ -19,6 +19,18 @@ export interface Footprint {
   readonly isDeterministic: boolean;
   /** Whether it is disabled for all these results of its reads. */
   readonly isRefuted: (results: PossibleResults) => boolean;
+  /** Set if each of its steps changes one entry of a function, or one element of a set. */
+  readonly entry?: () => EntryAccesses | undefined;
+}
+
+/** The accesses of a step that changes one entry. The keys that lead to it may be unknown. */
+export interface EntryAccesses {
+  readonly variable: number;
+  /** The number of those keys. */
+  readonly depth: number;
+  readonly inside: readonly Access[];
+  /** Reads only. */
+  readonly outside: readonly Access[];
 }
 
 interface BoundBranch extends Pick<Branch, 'conditions' | 'assignments'> {
@@ -68,6 +80,31 @@ export class FootprintAnalysis {
       );
     });
   }
+
+  /** What all invariants, properties and constraints read. Only a state predicate has a direction that is harmless. */
+  readonly ofAllChecks: () => readonly Access[] = lazy(() => {
+    const { constraints, actionConstraints, invariants, properties, lowering } = this.#lowered;
+    const whole = (formula: Formula): readonly Access[] => {
+      const { now, next } = lowering.facts.reads(formula);
+      return [...now, ...next].map((variable) => plainAccess('read', variable, []));
+    };
+    const predicates = [
+      ...[...constraints, ...invariants].map(({ body }) => body),
+      ...properties.flatMap(({ initial, always }) => [...initial, ...always]),
+    ];
+    const others = properties.flatMap(({ steps, temporal }) => [
+      ...temporal,
+      ...steps.flatMap(({ action, unchanged }) => [action, unchanged]),
+    ]);
+    return [
+      ...predicates.flatMap(
+        (body) =>
+          ifRecognized(() => readsOf(normalize(body, lowering), 1).map((read) => bound(read, new Map()))) ??
+          whole(body),
+      ),
+      ...[...others, ...actionConstraints.map(({ body }) => body)].flatMap(whole),
+    ];
+  });
 
   /**
    * Treats each instance of the constraints, and of some invariants and properties, as a variable.
@@ -179,7 +216,25 @@ function footprintOf(branches: readonly BoundBranch[]): Footprint {
     branches.every(({ conditions, bindings }) =>
       conditions.some((clause) => isFalse(clause, bindings, results)),
     );
-  return { accesses, isDeterministic, isRefuted };
+  return { accesses, isDeterministic, isRefuted, entry: () => entryAccesses(branches) };
+}
+
+function entryAccesses(branches: readonly BoundBranch[]): EntryAccesses | undefined {
+  const [inside, outside]: [Access[], Access[]] = [[], []];
+  let first: Access<Formula> | undefined;
+  for (const { conditions, assignments, bindings } of branches) {
+    const all = [...conditions, ...assignments].flatMap(({ accesses }) => accesses);
+    const writes = all.filter(({ type }) => type !== 'read' && type !== 'guard');
+    const [entry] = writes;
+    first ??= entry;
+    if (entry?.variable !== first?.variable || entry?.keys.length !== first?.keys.length) return undefined;
+    if (entry === undefined || !writes.every((write) => isSamePlace(entry, write))) return undefined;
+    for (const access of all) {
+      const isInside = isSamePlace(entry, { ...access, keys: access.keys.slice(0, entry.keys.length) });
+      (isInside ? inside : outside).push(bound(access, bindings));
+    }
+  }
+  return first && { variable: first.variable, depth: first.keys.length, inside, outside };
 }
 
 function bound(

@@ -139,6 +139,7 @@ function createSpace(
     size: stepsOf.size,
     takeTimes: () => stopwatch.take(),
     hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
+    hasExcludedStep: stepsOf.hasExcluded,
   });
 }
 

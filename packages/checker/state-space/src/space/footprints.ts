@@ -11,6 +11,7 @@ export interface Footprints {
   /** What it reads to compare a pattern with a variable, by its index, or with an operator. */
   readonly ofObservation: (source: number | string, pattern: Pattern) => readonly Access[];
   readonly ofChecks: FootprintAnalysis['ofChecks'];
+  readonly ofAllChecks: FootprintAnalysis['ofAllChecks'];
 }
 
 const analyses = new WeakMap<Lowered, FootprintAnalysis>();
@@ -52,5 +53,6 @@ export function footprintsOf(lowered: Lowered, modelValue: (name: string) => unk
         ? analysis.ofOperator(source)
         : pathsOf(pattern).map((keys) => ({ variable: source, keys, type: 'read', trend: 0 })),
     ofChecks: (names) => analysis.ofChecks(names),
+    ofAllChecks: analysis.ofAllChecks,
   };
 }

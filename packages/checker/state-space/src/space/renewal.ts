@@ -30,6 +30,10 @@ export interface Renewal {
   readonly isFull: () => boolean;
   /** Whether a constraint has excluded an initial state or, in a renewed space, a transition. */
   readonly hasExcluded: () => boolean;
+  /** Whether a constraint has excluded a transition, in any space. */
+  readonly hasExcludedStep?: () => boolean;
+  /** In a space that evaluates checks on its steps, whether one has failed. */
+  readonly hasFailed?: () => boolean;
   /** The scans since the last call. */
   readonly takeScans: () => readonly Scan[];
   /** The user's own formulas that lead to a scan in a bundled module. */

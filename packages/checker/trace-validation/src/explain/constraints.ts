@@ -68,7 +68,10 @@ function hasNextStep(
       ({ process, index }) => search.kinds[process]?.[index] as number,
     );
     return search.matcher
-      .closures(states)
+      .closures(
+        states,
+        kinds.map((kind) => matcher.kind(kind)),
+      )
       .some((state) => kinds.some((kind) => [...matcher.directly(kind, moved(state))].length > 0));
   });
 }

@@ -15,6 +15,7 @@ import type {
   StateReport,
 } from '../report/report.js';
 import type { RunValidation, Validation } from '../run/validate.js';
+import type { EventKind } from '../search/bind.js';
 import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type MaximalCut, type SearchOptions } from '../search/search.js';
@@ -60,7 +61,8 @@ export function explainTrace(
     const { cut, states } = maximal;
     const behaviour = prefixes.length < maxBehaviours ? behaviourTo(validation, cut, report) : undefined;
     // Include the states that hidden steps reach, unless that exceeds a search limit.
-    const reachable = withinLimits(() => validation.search.matcher.closures(states)) ?? states;
+    const reachable =
+      withinLimits(() => validation.search.matcher.closures(states, nextKinds(validation, cut))) ?? states;
     prefixes.push({
       matched: cutSize(cut),
       cut,
@@ -151,6 +153,10 @@ function mismatches(
   });
 }
 
+function nextKinds({ order, search }: Validation, cut: MaximalCut['cut']): readonly EventKind[] {
+  return nextEvents(order, cut).map(({ process, index }) => kindAt(search, process, index));
+}
+
 /** Returns undefined if `find` reaches a search limit. That is not an error: the divergence is already established. */
 function withinLimits<T>(find: () => T): T | undefined {
   try {
@@ -197,7 +203,7 @@ function readsBefore(
   const { search, space, from: checkpoint } = validation;
   const end = states.includes(state)
     ? state
-    : states.find((from) => search.matcher.closure(from).includes(state));
+    : states.find((from) => search.matcher.closures([from], nextKinds(validation, cut)).includes(state));
   const walk = search.walk(cut, contextLimit(validation), end) ?? { start: end ?? state, steps: [] };
   const behaviour = behaviourOf(validation, cut, walk);
   const hidden = end === state ? [] : [{ ...event, isHidden: true, label: undefined, to: state }];

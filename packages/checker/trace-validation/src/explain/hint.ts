@@ -68,7 +68,7 @@ function matchesAll({ space, search }: RunValidation, starts: States, kinds: rea
   for (const kind of kinds) {
     const sampled = { ...kind, steps: { ...kind.steps, some: true } };
     const successors = search.matcher
-      .closures(states)
+      .closures(states, [kind])
       .flatMap((state) => [
         ...(mayStutter(kind) ? [state] : []),
         ...Array.from(candidateSteps(space, state, sampled), ({ to }) => to),

@@ -123,10 +123,10 @@ function reasonOf(validation: Validation, event: TraceEvent, guards: ExplainGuar
   for (const { cut, states } of outcome.maximal) {
     for (const { process, index } of nextEvents(order, cut)) {
       if (order.event(process, index) !== event) continue;
-      const reachable = search.matcher.closures(states);
       const kind = search.binder.kinds[search.kinds[process]?.[index] as number];
-      if (kind !== undefined)
-        return reasonKey(explainMismatch(space, reachable, kind, report(process, index), guards));
+      if (kind === undefined) continue;
+      const reachable = search.matcher.closures(states, [kind]);
+      return reasonKey(explainMismatch(space, reachable, kind, report(process, index), guards));
     }
   }
   return '';
@@ -181,7 +181,7 @@ function shortestSubsequence(
   const report = createEventReporter(validation)(0, failing);
   const kind = search.binder.kinds[kinds[failing] as number] as (typeof search.binder.kinds)[number];
   const reason = (states: readonly number[]): string => {
-    const reachable = search.matcher.closures(states);
+    const reachable = search.matcher.closures(states, [kind]);
     return reasonKey(explainMismatch(space, reachable, kind, report, guards));
   };
   const originalReason = reason(cut?.states ?? []);

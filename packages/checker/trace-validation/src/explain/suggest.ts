@@ -66,7 +66,10 @@ function missingStepSuggestions(validation: Validation, options: SearchOptions):
   for (const { cut, states } of outcome.maximal.slice(0, maxPrefixes)) {
     const next = nextEvents(order, cut).map(({ process, index }) => search.kinds[process]?.[index] as number);
     const targets = new Map<string, Set<number>>();
-    for (const state of matcher.closures(states)) {
+    for (const state of matcher.closures(
+      states,
+      next.map((kind) => matcher.kind(kind)),
+    )) {
       for (const { label, to } of space.steps(state, sampledStepsQuery)) {
         if (trace.header.hidden.includes(label.action)) continue;
         if (!next.some((kind) => matcher.after(kind, to).length > 0)) continue;

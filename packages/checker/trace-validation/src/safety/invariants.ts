@@ -252,7 +252,10 @@ function ambiguousProblems(
       ? checkpoint.violations[hasStepFailures ? 'inSteps' : 'inStates'][index]
       : violationAt(evaluator.failuresAtStart(state), () => trace.header),
   ]);
-  const frontier = propagateViolations(search.matcher, evaluator, new Map(starts), events, hasStepFailures);
+  // Only a matcher that knows of the failures tries the hidden steps that may lead to one.
+  const { matcher } = search;
+  const all = matcher.hides ? matcher.restricted(evaluator.restrict(space, () => false)) : matcher;
+  const frontier = propagateViolations(all, evaluator, new Map(starts), events, hasStepFailures);
   const violation = [...frontier.values()].find((entry) => entry !== undefined);
   return violation === undefined ? [] : [undecidedReport(violation.failures, violation.place, evaluator)];
 }
@@ -269,7 +272,7 @@ export function propagateViolations(
   const stepFailures = (kind: number, from: number, to: number): readonly Failure[] => {
     if (!checksSteps) return evaluator.failuresIn(to);
     const choices = matcher
-      .closure(from)
+      .closure(from, matcher.kind(kind))
       .filter((state) => !matcher.hides || Array.from(matcher.directly(kind, state)).includes(to))
       .map((state) => evaluator.failuresOn(state, to));
     return choices.find(({ length }) => length === 0) ?? choices[0] ?? [];

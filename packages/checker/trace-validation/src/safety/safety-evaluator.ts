@@ -115,7 +115,8 @@ export class SafetyEvaluator {
       // An error in one instance of a check can hide the value of another.
       return lastError === undefined ? [...failedNames].filter((name) => isExcluded({ name })) : undefined;
     };
-    return withRenewal({ ...space, steps }, { ...renewal, renew, enforced });
+    const hasFailed = (): boolean => this.findings.failedNames.size > 0;
+    return withRenewal({ ...space, steps }, { ...renewal, renew, enforced, hasFailed });
   }
 
   /** An evaluator of the same checks in a renewal of its space. */

@@ -1,11 +1,15 @@
 import {
   DeadlineError,
   matches,
+  once,
+  renewalOf,
   type VariableMatcher,
   variableMatcherOf,
 } from '@synod/state-space/core/internal';
 import type { StateSpace, StepQuery } from '@synod/state-space/internal';
+import type { InputError } from '@synod/tla';
 import { type Check, candidateSteps, type EventKind, mayStutter } from './bind.js';
+import { HiddenSteps, type Need } from './hidden-steps.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
 
 /** The number of expanded states between deadline checks. */
@@ -13,6 +17,12 @@ const deadlineCheckInterval = 256;
 
 /** The number of calls to `after` between deadline checks, even if all are cache hits. */
 const cachedDeadlineCheckInterval = 4096;
+
+/** A report speaks of all states that hidden steps reach, unless they are more than this. */
+const maxExplainedStates = 1000;
+
+/** Before an event, the checks are evaluated in this many of the states that waiting hidden steps reach. */
+const maxProbedStates = 200;
 
 /**
  * Computes an event's successor states in a state space, allowing for hidden steps (steps that the trace does not
@@ -24,6 +34,12 @@ export class Matcher {
   readonly #hidden: readonly StepQuery[];
   readonly #options: SearchOptions;
   readonly #closures = new Map<number, readonly number[]>();
+  readonly #everyStep: readonly Need[];
+  #analysis: () => HiddenSteps | undefined;
+  /** Whether a check has failed, or a constraint has excluded a step. */
+  #isChecked = false;
+  /** The number of steps that each hidden action has taken. */
+  readonly #counts = new Map<StepQuery, number>();
   readonly #successorCache = new Map<number, Map<number, readonly number[]>>();
   readonly #matchesVariable: VariableMatcher;
   #calls = 0;
@@ -43,6 +59,8 @@ export class Matcher {
     this.#kinds = kinds;
     this.#hidden = hidden;
     this.#options = options;
+    this.#everyStep = hidden.map((query) => ({ query }));
+    this.#analysis = once(() => HiddenSteps.of(space, hidden));
     this.#matchesVariable = variableMatcherOf(space);
   }
 
@@ -51,7 +69,11 @@ export class Matcher {
     space: StateSpace,
     kinds: readonly EventKind[] | Pick<readonly EventKind[], 'at'> = this.#kinds,
   ): Matcher {
-    return new Matcher(space, kinds, this.#hidden, this.#options);
+    const matcher = new Matcher(space, kinds, this.#hidden, this.#options);
+    const { footprints } = renewalOf(space);
+    if (footprints !== undefined && renewalOf(this.#space).footprints !== undefined)
+      matcher.#analysis = this.#analysis;
+    return matcher;
   }
 
   /** The space whose state IDs it uses. */
@@ -74,45 +96,102 @@ export class Matcher {
     return this.#hidden.length > 0;
   }
 
+  /** Whether an event with these names may need a hidden step, for any values, while no step has been excluded. */
+  mayNeed(kind: EventKind): boolean {
+    const analysis = this.#analysis();
+    return analysis === undefined || analysis.mayFalsify || !analysis.isFree(kind, false);
+  }
+
+  /** The hidden steps that may have to come before an event. */
+  #needs(kind: EventKind): readonly Need[] {
+    return this.#analysis()?.before(kind, this.#isChecked) ?? this.#everyStep;
+  }
+
   /**
-   * Returns a state and every state that hidden steps reach from it.
+   * Returns a state and those that an event may start from, after hidden steps.
    *
    * @throws InputError `limit`, without a location, if there are too many states or time runs out
    */
-  closure(state: number): readonly number[] {
-    if (!this.hides) return [state];
-    return this.#closures.getOrInsertComputed(state, () => this.closures([state]));
+  closure(state: number, kind: EventKind): readonly number[] {
+    const needs = this.#needs(kind);
+    const reach = (): readonly number[] => this.#closure([state], needs);
+    if (needs.length === 0) return [state];
+    return needs === this.#everyStep ? this.#closures.getOrInsertComputed(state, reach) : reach();
   }
 
   /**
-   * The union of the closures of several states.
+   * For a report: the states that hidden steps reach from some states or, if those are many, the steps that some events need.
    *
    * @throws InputError as `closure` does
    */
-  closures(states: readonly number[]): readonly number[] {
+  closures(states: readonly number[], kinds: readonly EventKind[]): readonly number[] {
+    const all =
+      this.#analysis() && this.#boundedClosure(states, this.#everyStep, states.length + maxExplainedStates);
+    return all ? [...all] : this.#closure(states, [...new Set(kinds.flatMap((kind) => this.#needs(kind)))]);
+  }
+
+  #closure(states: readonly number[], needs: readonly Need[]): readonly number[] {
     const maxStates = this.#options.maxFrontier ?? defaultMaxFrontier;
-    const reached = this.#boundedClosure(states, maxStates);
-    if (reached === undefined) throw hiddenLimitError(maxStates);
+    const reached = this.#boundedClosure(states, needs, maxStates);
+    if (reached === undefined) throw this.limitError(maxStates);
     return [...reached];
   }
 
-  /** The successors of a state by one hidden step. */
-  hiddenSteps(state: number): readonly number[] {
-    return this.#hidden.flatMap((query) => Array.from(this.#space.steps(state, query), ({ to }) => to));
+  /** The error for too many states, with the hidden action that has taken the most steps. */
+  limitError(states: number, isMemory = false): InputError {
+    const [[{ action } = anyStep] = []] = [...this.#counts].toSorted(([, a], [, b]) => b - a);
+    return hiddenLimitError(states, action, isMemory);
   }
 
-  #boundedClosure(states: readonly number[], maxStates: number): ReadonlySet<number> | undefined {
+  /** The successors of a state by one hidden step that an event needs. */
+  hiddenSteps(state: number, kind: number): readonly number[] {
+    this.#noticeChecks();
+    return this.#needs(this.kind(kind)).flatMap((need) => this.#stepsOf(state, need));
+  }
+
+  #stepsOf(from: number, { query, selects }: Need): readonly number[] {
+    const all = Array.from(this.#space.steps(from, query), ({ to }) => to);
+    const taken =
+      selects === undefined
+        ? all
+        : all.filter((to) => selects(this.#space.values(from), this.#space.values(to)));
+    this.#counts.set(query, (this.#counts.get(query) ?? 0) + taken.length);
+    return taken;
+  }
+
+  #boundedClosure(
+    states: readonly number[],
+    needs: readonly Need[],
+    maxStates: number,
+  ): ReadonlySet<number> | undefined {
     const reached = new Set(states);
-    if (!this.hides) return reached;
+    if (needs.length === 0) return reached;
     let expanded = 0;
     for (const from of reached) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      for (const query of this.#hidden) {
-        for (const { to } of this.#space.steps(from, query)) reached.add(to);
-      }
+      for (const need of needs) for (const to of this.#stepsOf(from, need)) reached.add(to);
       if (reached.size > maxStates) return undefined;
     }
     return reached;
+  }
+
+  /** Evaluates the checks on the steps that wait, and after the event that would follow them. */
+  #probe(kind: EventKind, states: readonly number[]): void {
+    if (this.#isChecked || renewalOf(this.#space).hasFailed === undefined) return;
+    this.#analysis()?.probe(() => {
+      const reached = this.#boundedClosure(states, this.#everyStep, states.length + maxProbedStates);
+      if (reached !== undefined) this.#matchingSuccessors(kind, reached);
+      return reached !== undefined;
+    });
+  }
+
+  /** @returns whether `#isChecked` has just become true, so that the last result may lack states */
+  #noticeChecks(): boolean {
+    if (this.#isChecked || this.#analysis() === undefined) return false;
+    const { hasFailed, hasExcludedStep } = renewalOf(this.#space);
+    this.#isChecked = hasFailed?.() === true || hasExcludedStep?.() === true;
+    if (this.#isChecked) this.#successorCache.clear();
+    return this.#isChecked;
   }
 
   /**
@@ -127,9 +206,11 @@ export class Matcher {
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();
+    if (this.hides) this.#probe(this.kind(kind), [state]);
     const successors = this.hides
-      ? [...this.#matchingSuccessors(this.kind(kind), this.closure(state))]
+      ? [...this.#matchingSuccessors(this.kind(kind), this.closure(state, this.kind(kind)))]
       : this.#successorsOf(this.kind(kind), state);
+    if (this.#noticeChecks()) return this.after(kind, state);
     cache.set(state, successors);
     return successors;
   }
@@ -145,13 +226,11 @@ export class Matcher {
     states: readonly number[],
     maxStates: number,
   ): { readonly after: ReadonlySet<number>; readonly looked: number } | undefined {
-    const reached = this.#boundedClosure(states, maxStates);
-    return (
-      reached && {
-        after: this.#matchingSuccessors(this.kind(kind), reached),
-        looked: reached.size,
-      }
-    );
+    if (this.hides) this.#probe(this.kind(kind), states);
+    const reached = this.#boundedClosure(states, this.#needs(this.kind(kind)), maxStates);
+    if (reached === undefined) return undefined;
+    const after = this.#matchingSuccessors(this.kind(kind), reached);
+    return this.#noticeChecks() ? this.afterAny(kind, states, maxStates) : { after, looked: reached.size };
   }
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */

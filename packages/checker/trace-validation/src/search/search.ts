@@ -31,10 +31,14 @@ export function timeoutError(matched: number, place: Place | undefined): InputEr
   );
 }
 
-/** The error for hidden steps that exceed the frontier limit. */
-export function hiddenLimitError(maxFrontier: number): InputError {
-  const message = `hidden steps lead to more than ${maxFrontier} states. Increase --max-frontier, or log more actions or state.`;
-  return limitError(message, undefined);
+/** The error for hidden steps that exceed the frontier limit, or that of the memory. */
+export function hiddenLimitError(states: number, action: string | undefined, isMemory: boolean): InputError {
+  const cause = action === undefined ? '' : `, most of them by ${action}`;
+  const remedy = isMemory ? 'They do not fit in memory, so' : 'Increase --max-frontier, or';
+  return limitError(
+    `hidden steps lead to more than ${states} states${cause}. ${remedy} log more actions or state.`,
+    undefined,
+  );
 }
 
 /**

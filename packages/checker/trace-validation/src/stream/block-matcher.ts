@@ -102,6 +102,8 @@ export class BlockMatcher {
   /** Some states that were reached in place, with their positions. Once one recurs, memoizing gets its turn. */
   readonly #sampled = new Map<string, number>();
   #hasRecurred = false;
+  /** By the names in an event. */
+  readonly #mayNeedHidden = new Map<string, boolean>();
   /** What has last kept a block from the in-place engine. */
   #obstacle = '';
 
@@ -205,7 +207,7 @@ export class BlockMatcher {
   }
 
   #advanceInPlace(from: Checkpoint, events: readonly TraceEvent[]): Checkpoint | undefined {
-    const opened = this.#inPlace();
+    const opened = this.#needsHidden(from, events) ? 'hidden steps' : this.#inPlace();
     const inPlace = typeof opened !== 'string' && from.states.length > 1 ? 'several possible states' : opened;
     if (typeof inPlace === 'string') this.#obstacle = inPlace;
     const [state] = from.states as [SavedState];
@@ -233,6 +235,22 @@ export class BlockMatcher {
       Array.from(from.restricted, ([key, end]) => [key, 'event' in end ? end : [next]]),
     );
     return { ...from, position: from.position + events.length, states: [next], restricted };
+  }
+
+  /** Whether an event may need a hidden step. Once a check or a constraint has excluded a step, any may. */
+  #needsHidden({ hasExcluded, findings }: Checkpoint, events: readonly TraceEvent[]): boolean {
+    const { matcher, binder } = this.#epoch;
+    if (!matcher.hides) return false;
+    const mayNeed = (event: TraceEvent): boolean => {
+      const name = JSON.stringify([
+        event.action,
+        event.step,
+        [...event.state.keys()],
+        [...event.derived.keys()],
+      ]);
+      return this.#mayNeedHidden.getOrInsertComputed(name, () => matcher.mayNeed(binder.resolve(event)));
+    };
+    return hasExcluded || findings.failedNames.size > 0 || events.some(mayNeed);
   }
 
   /** For a report on a run that has matched, with nothing to find in its last state. That state may be slow to convert. */
@@ -370,7 +388,7 @@ export class BlockMatcher {
     const budget = (): number => from.hiddenBudget + (patience * index) / 20 - frontiers.hiddenStates;
     frontiers.hiddenStates = 0;
     const step = (kind: number): readonly number[] | undefined => {
-      const maxHiddenStates = budget();
+      const maxHiddenStates = Math.min(budget(), patience);
       if (!epoch.memoizes) return frontiers.after(states, kind, maxHiddenStates);
       const cached = frontiers.cached(frontier, kind);
       if (cached === undefined) epoch.transitions += 1;

@@ -62,9 +62,9 @@ export class InPlaceMatcher {
     space: ExtendedSpace,
     evaluator: SafetyEvaluator,
   ): InPlaceMatcher | string {
-    const { format, hidden, repeatable = [], place } = header;
+    const { format, repeatable = [], place } = header;
     if (format !== 'synod' || space.interpret) return '';
-    if (hidden.length + repeatable.length > 0) return 'hidden or repeatable actions';
+    if (repeatable.length > 0) return 'repeatable actions';
     if (evaluator.monitored !== undefined) return `the property ${evaluator.monitored} is not []P or [][A]_v`;
     const binder = new Binder(space, header);
     const operator = (logged: string): string | undefined => {

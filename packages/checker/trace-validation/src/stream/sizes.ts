@@ -19,7 +19,7 @@ export const blockEvents: number = isStressTest ? 3 : 250;
 
 /**
  * The length up to which a run is matched whole. The order that a search of concurrent events finds shows in reports.
- * Hidden and repeated steps are never matched in place, and blocks alone save less than a second search can cost.
+ * Hidden and repeated steps are rarely matched in place, and blocks alone save less than a second search can cost.
  */
 export function maxWholeEvents({ order, hidden, repeatable = [] }: TraceHeader): number {
   return order === 'total' && hidden.length + repeatable.length === 0 ? blockEvents : maxKeptEvents;

@@ -121,6 +121,14 @@ export function* buffer(below: Random): Generator<Event> {
   }
 }
 
+/** @param losses the number of messages in 100 that never arrive */
+export function* lossy(below: Random, losses: number): Generator<Event> {
+  for (let n = 1; ; n++) {
+    yield event('Send', { n });
+    if (below(100) >= losses) yield event('Receive', { n });
+  }
+}
+
 export function* gossip(below: Random): Generator<Event> {
   const nodes = [1, 2, 3, 4].map((n) => ({
     n,

@@ -12,6 +12,7 @@ import {
   gossip,
   ids,
   leases,
+  lossy,
   multiPaxos,
   oplog,
   paxos,
@@ -64,6 +65,8 @@ type Name =
   | 'paxos'
   | 'decisions'
   | 'hidden'
+  | 'reliable'
+  | 'lost'
   | 'clocks'
   | 'forum'
   | 'versions'
@@ -91,6 +94,13 @@ export const workloads: Readonly<Record<Name, Workload>> = {
     header: { hidden: ['Flush'] },
     events: buffer,
   },
+  reliable: { description: 'messages that all arrive', module: 'Lossy', events: (below) => lossy(below, 0) },
+  lost: {
+    description: '1% of messages lost, by a hidden step',
+    module: 'Lossy',
+    header: { hidden: ['Drop'] },
+    events: (below) => lossy(below, 1),
+  },
   clocks: {
     description: 'four processes with vector clocks',
     module: 'Gossip',
@@ -117,6 +127,12 @@ export const overdrawnBank: Workload = {
   ...workloads.bank,
   description: 'a bad last line',
   lastParams: { amount: 4e6 },
+};
+
+export const lostAndWrong: Workload = {
+  ...workloads.lost,
+  description: 'the same, with a bad last line',
+  lastParams: { n: 0 },
 };
 
 /** The options of `synod validate` that select a module in ../../specs. */

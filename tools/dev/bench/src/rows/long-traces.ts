@@ -1,7 +1,14 @@
 import { join } from 'node:path';
 import { thousands } from '@synod/tla/internal';
 import { splitByProcess } from '../inputs/concurrent-runs.js';
-import { overdrawnBank, type Workload, workloads, writeModel, writeTrace } from '../inputs/long-traces.js';
+import {
+  lostAndWrong,
+  overdrawnBank,
+  type Workload,
+  workloads,
+  writeModel,
+  writeTrace,
+} from '../inputs/long-traces.js';
 import type { BenchContext, Benchmark, Goal } from './row.js';
 import { scriptVariant, synodCommand } from './variants.js';
 
@@ -33,6 +40,15 @@ export function longTraceBenchmarks(bench: BenchContext): readonly Benchmark[] {
       pair(name, 300_000),
     ),
     ...(['forum', 'versions', 'ids'] as const).flatMap((name) => pair(name, 300_000)),
+    ...[4000, 100_000].flatMap((events): readonly Benchmark[] => {
+      const size = events > 4000 ? 'long' : 'short';
+      const of = `reliable-${size}`;
+      return [
+        row(bench, of, workloads.reliable, events),
+        { ...row(bench, `lost-${size}`, workloads.lost, events), goal: { type: 'cpu', max: 3, of } },
+        { ...row(bench, `lost-bad-${size}`, lostAndWrong, events), goal: { type: 'cpu', max: 10, of } },
+      ];
+    }),
     ...pair('paxos', 100_000),
     ...pair('decisions', 100_000),
     // A million slots, and their elections.

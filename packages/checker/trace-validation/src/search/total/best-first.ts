@@ -1,7 +1,7 @@
 import { TupleTable } from '@synod/spec/internal';
-import { DeadlineError, limitError } from '@synod/state-space/core/internal';
+import { DeadlineError } from '@synod/state-space/core/internal';
 import type { Matcher } from '../matcher.js';
-import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from '../search.js';
+import { defaultMaxFrontier, type SearchOptions } from '../search.js';
 
 /**
  * The priority penalty for one hidden step, in matched events. The search therefore backtracks this many events before
@@ -124,7 +124,7 @@ export class BestFirstSearch {
       this.#add(events + 1, next, 0, -1, origin);
     }
     const hiddenSteps = (this.#hiddenStepCounts[pair] as number) + 1;
-    for (const next of this.#matcher.hiddenSteps(state))
+    for (const next of this.#matcher.hiddenSteps(state, this.#kinds[events] as number))
       this.#add(events, next, hiddenSteps, origin, undefined);
   }
 
@@ -157,9 +157,7 @@ export class BestFirstSearch {
     if (events > this.#furthest) [this.#furthest, this.#frontierSize] = [events, 0];
     if (events === this.#furthest) this.#frontierSize++;
     const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
-    if (this.#frontierSize > maxFrontier) throw hiddenLimitError(maxFrontier);
-    if (this.#pairs.size <= maxPairs) return;
-    const message = 'hidden steps lead to more states than fit in memory. Log more actions or state.';
-    throw limitError(message, undefined);
+    if (this.#frontierSize > maxFrontier) throw this.#matcher.limitError(maxFrontier);
+    if (this.#pairs.size > maxPairs) throw this.#matcher.limitError(maxPairs, true);
   }
 }

@@ -117,7 +117,9 @@ export class TotalOrderSearch {
   /** Returns the frontier after an event, or undefined if hidden steps reach too many states. */
   #computeNextFrontier(kind: number, { place }: Pick<TraceEvent, 'place'>): number | undefined {
     const { patience: strategyThreshold = defaultStrategyThreshold } = this.#options;
-    const maxHiddenStates = strategyThreshold * (1 + this.matched / 20) - this.#frontiers.hiddenStates;
+    const left = strategyThreshold * (1 + this.matched / 20) - this.#frontiers.hiddenStates;
+    // A cheap start must not pay for an explosion at one event.
+    const maxHiddenStates = Math.min(left, strategyThreshold);
     return withLimitLocation(
       place,
       () => this.matched,
