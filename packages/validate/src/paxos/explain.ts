@@ -7,7 +7,7 @@ import { sentence, valueText } from './line-text.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
 import type { Merge } from './merge.js';
-import type { ReportedVote } from './promise-report.js';
+import { isIntegerSlot, type ReportedVote } from './promise-report.js';
 import { type RuleName, rules } from './rules.js';
 
 export interface Explanation {
@@ -115,9 +115,20 @@ const falseReport: FindConflict = (line, before, slotKey) => {
   const claim = `${slot === undefined ? '' : `in slot ${slot} `}it reports ${reported ? `a vote ${voteText(reported)}` : 'no vote'}`;
   const truth = vote === undefined ? 'it has logged none' : `its highest is ${voteText(vote)}`;
   const mayKnow = before.chosen(slotKey).some(({ value }) => value === (reported?.value ?? value));
-  const advice = `. If ${line.node} already knew that this slot is decided, log Decide then, not when the value is applied`;
-  return [`${claim}, although ${truth}${mayKnow ? advice : ''}`, vote === undefined ? [] : [vote]];
+  const sentences = [`${claim}, although ${truth}`];
+  if (mayLackFrom(line, slot))
+    sentences.push('If the reply covers only later slots, log the first of them as "from"');
+  if (mayKnow)
+    sentences.push(
+      `If ${line.node} already knew that this slot is decided, log Decide then, not when the value is applied`,
+    );
+  return [sentences.join('. '), vote === undefined ? [] : [vote]];
 };
+
+function mayLackFrom({ report }: Line, slot: string | undefined): boolean {
+  if (report === undefined || Number.isFinite(report.from) || !isIntegerSlot(slot)) return false;
+  return report.votes.every((vote) => Number(vote.slot) > Number(slot));
+}
 
 function voteText(vote: ReportedVote): string {
   return `for ${valueText(vote)} in ballot ${vote.ballot.text}`;

@@ -124,6 +124,18 @@ describe('a report of all slots', () => {
     expect(outcomeOf(await check(run(before, promiseAll('a', 2, reported, range))))).toBe(outcome);
   });
 
+  it('names "from" first if the report starts after the slot, and otherwise only a late Decide', async () => {
+    const allChosen = `${threeSlots}; Accept b 1 1 x; Accept b 2 1 x; Accept b 3 1 x`;
+    const message = async (reported: unknown, range = {}) =>
+      messageOf(await check(run(allChosen, promiseAll('a', 2, reported, range))));
+    for (const reported of [votes(2, 3), votes(3), []])
+      expect(await message(reported)).toMatch(/"from".*log Decide then/);
+    for (const text of [await message(votes(1, 3)), await message(votes(3), { from: 2 })]) {
+      expect(text).toContain('log Decide then');
+      expect(text).not.toContain('"from"');
+    }
+  });
+
   it('may list every vote of a slot', async () => {
     const before = `${threeSlots}; PromiseAll a 2; PromiseAll b 2; Propose q 3 2 x; Accept a 3 2 x`;
     const outcome = async (reported: unknown) =>
