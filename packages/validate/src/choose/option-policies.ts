@@ -55,9 +55,10 @@ export const observedPolicy: OptionPolicy = {
   ballots: 'decline',
   map: 'apply',
   invariants: 'apply',
+  constant: 'apply',
 };
 
-export const paxosPolicy: OptionPolicy = { ...observedPolicy, engine: 'apply' };
+export const paxosPolicy: OptionPolicy = { ...observedPolicy, engine: 'apply', constant: 'reject' };
 
 export const logPolicy: OptionPolicy = {
   ...everyMonitor,

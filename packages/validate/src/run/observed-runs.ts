@@ -1,5 +1,6 @@
 // Traces of ObservedRaft and ObservedLog, which need no model and have an engine of their own.
 
+import { remarkOn } from '@synod/checklist/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { openInput } from '@synod/tla/node/internal';
@@ -8,6 +9,7 @@ import type { EngineContext, Findings } from '../context.js';
 import { type ClassifiedInput, classify, inputFinder } from '../find/inputs.js';
 import { groupRotatedLogs } from '../find/rotated-logs.js';
 import { loadMapping, openTraceStream, sourceOf } from './executions.js';
+import { givenConstants } from './given-constants.js';
 
 const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
@@ -59,17 +61,31 @@ async function validateRun(
   const logs =
     mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files, mapping);
   const inputAt = inputFinder(run);
+  const given = givenConstants(options.constant);
   const sources = logs.map((log) => ({
     file: log.files.at(-1) as string,
-    open() {
+    async open() {
       const archives = log.files.map(inputAt).map(sourceOf);
       const source = { ...(archives.pop() as TraceSource), part: options.together };
-      return openTraceStream(mapping, { ...source, ...(archives.length > 0 && { archives }) });
+      const stream = await openTraceStream(mapping, { ...source, ...(archives.length > 0 && { archives }) });
+      const constants = new Map([...stream.header.constants, ...given]);
+      // A copy of the stream would freeze its count of records.
+      return Object.assign(stream, { header: { ...stream.header, constants } });
     },
   }));
   const { validateObserved } = await import('@synod/monitors/internal');
   try {
-    return { ...(await validateObserved(spec, sources, options, { openProject, expired, progress })), files };
+    const report = await validateObserved(spec, sources, options, { openProject, expired, progress });
+    const overridden = [...given.keys()]
+      .filter((name) => run.some(({ header }) => header?.constants.has(name)))
+      .map((name) =>
+        remarkOn(
+          { kind: 'cfg', name: `the original value of ${name}` },
+          'option',
+          'overridden by --constant',
+        ),
+      );
+    return { ...report, files, unchecked: [...(report.unchecked ?? []), ...overridden] };
   } finally {
     // A stream that is abandoned after its header does not close its file.
     for (const input of run) input.close();

@@ -85,6 +85,7 @@ export async function coverageCommand(
   );
   if ((options.model ?? graph ?? spec) === undefined && (await hasObservedTrace(inputs.files, map)))
     return situationCoverage(openProject, paths, options);
+  assertSpecificationOptions(options);
   const mapping = map === undefined ? undefined : await loadMapping(map);
   await assertOneReading(openProject, inputs.files, { options, mapping });
   const earlierReports: EarlierReport[] = [];
@@ -179,10 +180,11 @@ async function writeReport(
 }
 
 function assertValidOptions(paths: readonly string[], options: CoverageOptions): void {
-  const { merge = [] } = options;
+  const { merge = [], constant: _, ...others } = options;
   if (paths.length === 0 && merge.length === 0)
     rejectOptions('no traces given: specify trace files, or reports with --merge');
-  assertSpecificationOptions(options);
+  // The Raft kit takes constants without a module.
+  assertSpecificationOptions(others);
   if (paths.filter((file) => file === '-').length > 1)
     rejectOptions('standard input (-) can be read only once');
 }

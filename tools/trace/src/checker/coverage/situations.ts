@@ -35,6 +35,7 @@ export async function situationCoverage(
   const settings = {
     map,
     together,
+    constant: options.constant,
     separately: options.separately,
     perDirectory: options.perDirectory,
     maxFrontier,
