@@ -47,6 +47,17 @@ it('finds a second vote, and passes the fix', async () => {
   ).toBe('passed');
 });
 
+it('reports a violation before a malformed line, and never passes with one', async () => {
+  const check = (...lines: Line[]) =>
+    outcome(assertSchedules('ObservedRaft', anyOf(lines), { constants: { Voters: three } }));
+  const vote = (candidate: string): Line => ['Vote', ['n-1', candidate, 1]];
+  const malformed: Line = ['Commit', ['n-1']];
+  expect(await check(vote('n-2'), vote('n-3'), malformed)).toMatch(
+    /^diverges.*OneVotePerTerm.*exactly the parameters/s,
+  );
+  expect(await check(vote('n-2'), malformed, vote('n-3'))).toMatch(/^inconclusive.*exactly the parameters/s);
+});
+
 it('orders the reads of different servers, and doubts a search without a commit', async () => {
   const check = (lines: readonly Line[]) =>
     outcome(assertSchedules('ObservedRaft', anyOf(lines), { constants: { Voters: three } }));

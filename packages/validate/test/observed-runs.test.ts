@@ -336,6 +336,11 @@ it("reads the servers' own logs through a mapping", async () => {
   });
   expect(await check(logs('2'), { map, ...together })).toMatchObject({ verdict: 'conforms', events: 3 });
   expect(await check(logs('1'), { map, ...together })).toMatchObject(violates('OneVotePerTerm'));
+  const malformed = (term: string) => logs(`${term}\nnode=b msg=voted for=b term=-1`);
+  expect(await check(malformed('1'), { map, ...together })).toMatchObject(violates('OneVotePerTerm'));
+  expect(await check(malformed('2'), { map, ...together })).toMatchObject(inconclusive('b.log:3'));
+  const constant = ['Voters={a, b, c}'];
+  expect(await check(logs('2'), { map, ...together, constant })).toMatchObject(inconclusive('no lines of c'));
 });
 
 it('follows a growing trace until a line violates a rule', async () => {
@@ -491,4 +496,132 @@ describe('an empty file in the directory of a run without Voters', () => {
     const { executions } = await validateTraces([dirname(file)], together);
     expect(executions).toMatchObject([outcome]);
   });
+});
+
+describe.each([
+  ['ObservedRaft', `${elected}; Commit a 1`],
+  ['ObservedLog', 'Write a 1 x; Write b 1 x; Decide a 1 x'],
+])('two servers of %s whose header lacks the voters', (spec, script) => {
+  const header = { spec, ...unlisted };
+  const stored = { 'run.ndjson': trace(parse(script), { ...header, ...total }) };
+  const conforms = { verdict: 'conforms' };
+
+  it('do not pass as a cluster of two', async () => {
+    const advice = inconclusive(`--constant 'Voters=["a","b"]'`);
+    expect(await check(stored)).toMatchObject(advice);
+    expect(await check(split(parse(script), ['a', 'b'], header), together)).toMatchObject(advice);
+  });
+
+  it.each(['Voters=["a","b","c"]', 'Voters={a, b, c}', 'Voters = {"a", "b", "c"}'])(
+    'pass with %s',
+    async (voters) => {
+      const constant = [voters];
+      expect(await check(stored, { constant })).toMatchObject(conforms);
+      expect(await check(split(parse(script), abc, header), { ...together, constant })).toMatchObject(
+        conforms,
+      );
+    },
+  );
+
+  it('are a minority of five', async () => {
+    expect(await check(stored, { constant: ['Voters={a, b, c, d, e}'] })).toMatchObject({
+      verdict: 'diverges',
+    });
+  });
+});
+
+describe('the option constant', () => {
+  const run = (...constant: string[]) =>
+    check({ 'run.ndjson': trace(parse(`${elected}; Commit a 1`), total) }, { constant });
+
+  it('sets any constant of the header', async () => {
+    expect(await run('Quorums=[{"voters":3,"election":2,"commit":3}]')).toMatchObject(violates('CommitRule'));
+    expect(await run('FirstIndex=TRUE')).toMatchObject(inconclusive('expected an integer'));
+    expect(await run('Voter={a}')).toMatchObject(inconclusive('constants.Voter:'));
+  });
+
+  it('lists a value that it overrides', async () => {
+    const { unchecked } = await run('Voters={a, b}', 'FirstIndex=1');
+    expect(unchecked?.filter(({ kind }) => kind === 'cfg')).toMatchObject([
+      { name: 'the original value of Voters' },
+    ]);
+  });
+
+  it.each([[['Voters']], [['Voters={a']], [['=1']], [['FirstIndex=1', 'FirstIndex=2']]])(
+    'refuses %j',
+    async (constant) => {
+      await expect(run(...constant)).rejects.toMatchObject({ code: 'options' });
+    },
+  );
+});
+
+describe.each([
+  ['bad parameters', '{"action":"Snapshot","params":["b","x"]}'],
+  ['a null', '{"action":"Snapshot","params":["b",4,null]}'],
+  ['an unknown action', '{"action":"Sleep","params":["b"]}'],
+  ['invalid JSON', '{"action" "Enter"}'],
+  ['a bad seq', '{"action":"Truncate","params":["b",9],"process":"b","seq":7}'],
+])('a line with %s', (_, bad) => {
+  const log = { spec: 'ObservedLog' };
+  const oneFile = (script: string, header: object = total) =>
+    check({ 'b.ndjson': `${trace(parse(script), header)}${bad}\n` });
+  const perServer = (script: string, header = {}) => {
+    const files = split(parse(script), abc, header);
+    return check({ ...files, 'b.ndjson': `${files['b.ndjson']}${bad}\n` }, together);
+  };
+  const badLine = expect.stringMatching(/^\S*b\.ndjson:\d+: (?!\w+Rule|[A-Z])/);
+  const found = (rule: string) => ({ ...violates(rule), warnings: expect.arrayContaining([badLine]) });
+  const undecided = { verdict: 'could not tell', reason: badLine };
+
+  it.each([
+    ['OneVotePerTerm', 'Vote b a 1; Vote b c 1', {}],
+    ['OneVotePerTerm', 'Vote b a 1; Vote b c 1', unlisted],
+    ['LogMatching', `${elected}; Store c 1 1 y`, {}],
+    ['Agreement', 'Write a 1 x; Write b 1 x; Decide a 1 x; Decide b 1 y', log],
+  ])('does not hide %s', async (rule, script, header) => {
+    expect(await oneFile(script, { ...header, ...total })).toMatchObject(found(rule));
+    expect(await oneFile(script, header)).toMatchObject(found(rule));
+    expect(await perServer(script, header)).toMatchObject(found(rule));
+  });
+
+  it.each([
+    ['CommitRule', 'Vote a a 1; Vote b a 1; Store a 1 1 x; Commit a 1', {}],
+    ['DecidedOnMajority', 'Write b 2 y; Write a 1 x; Decide a 1 x', log],
+  ])('leaves %s open if the unread lines could satisfy it', async (rule, script, header) => {
+    const report = await oneFile(script, { ...header, ...total });
+    expect(report).toMatchObject(found(rule));
+    expect(report.divergence?.rule?.safety?.reason).toContain('could not be read to its end');
+    expect(await oneFile(script, header)).toMatchObject(undecided);
+    expect(await perServer(script, header)).toMatchObject(undecided);
+    expect(await oneFile(script, { ...header, ...total, ...unlisted })).toMatchObject(undecided);
+  });
+
+  it('never passes', async () => {
+    expect(await oneFile(elected)).toMatchObject(undecided);
+    expect(await perServer(elected)).toMatchObject(undecided);
+  });
+
+  it.each([
+    ['some', 'Vote b a 1; Store b 1 1 x'],
+    ['no', undefined],
+  ])('may hide what the next file of a server continues, after %s valid lines', async (_, script) => {
+    const at = (start: number, lines: Line[]) =>
+      trace([]) + ndjson(lines.map((line, index) => ({ ...eventOf(line), start: start + index })));
+    const files = {
+      'a.ndjson': at(0, parse('Vote a a 1; Store a 1 1 x; Store a 2 1 y; Store a 3 1 z')),
+      'c.ndjson': at(1, parse('Vote c a 1')),
+      'b.ndjson': `${at(10, script === undefined ? [] : parse(script))}${bad}\n`,
+      'b2.ndjson': at(20, parse('Store b 3 1 z')),
+    };
+    expect(await check(files, together)).toMatchObject(undecided);
+  });
+});
+
+it('does not take the lines after a gap in seq for a violation', async () => {
+  const lines = parse(`${elected}; Store a 2 1 y; Store b 2 1 y`);
+  const numbered = (numbers: number[], order: number[]) =>
+    ndjson(order.map((at, index) => ({ ...eventOf(lines[at] as Line), process: 'b', seq: numbers[index] })));
+  const run = (text: string) => check({ ...split(lines, abc), 'b.ndjson': trace([]) + text }, together);
+  expect(await run(numbered([0, 2], [1, 5]))).toMatchObject(inconclusive('jumps from 0'));
+  expect(await run(numbered([0, 2, 1], [1, 5, 3]))).toMatchObject(inconclusive('Sort the lines'));
 });

@@ -11,12 +11,13 @@ import {
 import { singlePrefixDivergence } from '../divergence.js';
 import { EntryTable } from './entry-table.js';
 import { declaredConstants } from './header.js';
+import { isCertain, unreadWarning } from './malformed.js';
 import type { Failure } from './merge.js';
 import { type Monitor, serverList } from './monitor.js';
 import { failureText, guessBehind } from './orders.js';
 import { observedRaft } from './raft/specification.js';
 import { lineReport, ruleReport } from './report.js';
-import { configuredVoters, placeholderVote, Roster } from './roster.js';
+import { configuredVoters, likelyVoters, placeholderVote, Roster } from './roster.js';
 import { Situations } from './situations.js';
 import { type Step, stepReader } from './steps.js';
 import { uncheckedProperties } from './unchecked.js';
@@ -31,11 +32,23 @@ function rosterOf(steps: readonly Step[], firstIndex: number): Roster {
   return roster;
 }
 
-/** @throws InputError for invalid input, or if neither the header nor a Configure line lists the voters */
+function readSteps({ events }: Trace): { readonly steps: readonly Step[]; readonly malformed?: InputError } {
+  const steps: Step[] = [];
+  try {
+    for (const event of events) steps.push(readStep(event));
+    return { steps };
+  } catch (error) {
+    if (error instanceof InputError) return { steps, malformed: error };
+    throw error;
+  }
+}
+
+/** @throws InputError for invalid input that no violation precedes, or if neither the header nor a Configure line lists the voters */
 export function checkRaftRun(trace: Trace, files: readonly string[]): TraceReport {
   const { voters: declared, firstIndex, quorums } = declaredConstants(trace.header);
-  const steps = trace.events.map(readStep);
-  const voters = declared ?? configuredVoters(rosterOf(steps, firstIndex), undefined);
+  const { steps, malformed } = readSteps(trace);
+  const inferVoters = malformed === undefined ? configuredVoters : likelyVoters;
+  const voters = declared ?? inferVoters(rosterOf(steps, firstIndex), undefined);
   if (voters === undefined)
     throw new InputError(
       'no-constants',
@@ -53,12 +66,15 @@ export function checkRaftRun(trace: Trace, files: readonly string[]): TraceRepor
       against: `voters ${serverList(voters)}`,
       engine: 'window',
       matched: failure?.line.index ?? steps.length,
-      warnings: [],
+      warnings: malformed === undefined ? [] : [unreadWarning(malformed)],
       seconds: 0,
       verdict: 'conforms',
       ...(skipped && { verdict: 'could not tell', reason: formatError(skipped) }),
       ...(failure && rejection(failure, rosterOf(steps, firstIndex), guess)),
     });
+    const known = { statesVoters: declared !== undefined, isGapless: true, isTotal: true };
+    const stands = report.verdict === 'diverges' && isCertain(failure as Failure, known);
+    if (malformed !== undefined && !stands) throw malformed;
     if (report.verdict !== 'conforms') return report;
     const { committedCount } = monitor;
     return {

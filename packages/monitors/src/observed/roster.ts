@@ -38,7 +38,8 @@ export class Roster {
 }
 
 export function askForVoters(problem: string, file: string | undefined): never {
-  const message = `${problem}. List the initial voters in the header: "constants": {"Voters": [...]}.`;
+  const flag = file === undefined ? '' : ", or pass --constant 'Voters=[...]'";
+  const message = `${problem}. List the initial voters in the header: "constants": {"Voters": [...]}${flag}.`;
   throw new InputError('no-constants', message, { file });
 }
 
@@ -52,6 +53,11 @@ export function configuredVoters(
   if (voters === undefined && changesMembership)
     askForVoters('the membership changes, so not every server may be an initial voter', file);
   return voters;
+}
+
+/** For a run with a malformed line. Its unread lines may have the voters, so it would be wrong to ask for them. */
+export function likelyVoters({ initialVoters, replicas }: Roster): readonly string[] {
+  return initialVoters.values().next().value ?? [...replicas].toSorted();
 }
 
 /** Libraries save "no vote" as one of these values. A real candidate would have logged its own vote. */

@@ -73,10 +73,12 @@ export async function openRun(
   const run = { sources, streams, specification, readStep, onMatched: reporter('matched') };
   if (!follow) {
     const survey = await surveyRun(opened, readStep, firstIndex, reporter('read'));
+    // An unread Configure line could replace an earlier one.
+    const isConfigured = survey.roster.initialVoters.size > 0 && survey.malformed === undefined;
     return {
       ...run,
       survey,
-      guessesVoters: voters === undefined && survey.roster.initialVoters.size === 0,
+      guessesVoters: voters === undefined && !isConfigured,
       constants: { voters: voters ?? inferVoters(survey, file), firstIndex, quorums },
     };
   }

@@ -51,6 +51,7 @@ export async function assessSafety(run: Run, { rule }: Failure, isTotal: boolean
     });
     // Without the rules of the log, nothing else bounds the gap before an applied entry.
     const maxApplied = run.constants.firstIndex + 16 * run.survey.events;
+    if (!run.survey.isGapless) throw run.survey.malformed;
     let events = 0;
     for (const { lines } of isTotal ? [fileLane(run)] : serverLanes(run, run.survey)) {
       for await (const { step } of { [Symbol.asyncIterator]: () => lines }) {
@@ -63,6 +64,7 @@ export async function assessSafety(run: Run, { rule }: Failure, isTotal: boolean
         run.onMatched(events);
       }
     }
+    if (run.survey.malformed !== undefined) throw run.survey.malformed;
     return unharmed('the committed entries and logged results agree to the end of the run');
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

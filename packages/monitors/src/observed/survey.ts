@@ -1,4 +1,4 @@
-// The first of two passes over a run's files. It rejects invalid input, and finds the servers.
+// The first of two passes over a run's files. It finds the servers, and the malformed line at which a file ends.
 
 import { InputError, type Place } from '@synod/tla';
 import {
@@ -8,7 +8,7 @@ import {
   type TraceStream,
 } from '@synod/trace-validation/internal';
 import { type Leniency, serverList } from './monitor.js';
-import { type AnyStep, askForVoters, configuredVoters, Roster } from './roster.js';
+import { type AnyStep, askForVoters, configuredVoters, likelyVoters, Roster } from './roster.js';
 import type { Step } from './steps.js';
 
 /** A trace file that can be read more than once. */
@@ -44,6 +44,10 @@ export interface Survey extends Leniency {
   readonly hasTimestamps: boolean;
   /** Whether every line has a timestamp. */
   readonly isFullyTimed: boolean;
+  /** The first invalid line. The survey covers each file only up to its own. */
+  readonly malformed: InputError | undefined;
+  /** False if a server may continue in another file after lines that were not read. */
+  readonly isGapless: boolean;
 }
 
 /** Each server's lines are read separately, from a file that stays open. */
@@ -51,13 +55,15 @@ const maxServers = 200;
 
 /**
  * @param onEvent called with the number of events so far, so that it can throw at a deadline
- * @throws InputError for an invalid line or sequence number
+ * @param known the errors of an earlier reading, which finds a gap in the sequence numbers only at its end
+ * @throws InputError if there are no valid events, or at a limit
  */
 export async function surveyRun(
   opened: readonly OpenedSource[],
   readStep: (event: TraceEvent) => Step,
   firstIndex: number,
   onEvent: (events: number) => void,
+  known: readonly InputError[] = [],
 ): Promise<Survey> {
   const servers = new Map<string, Part[]>();
   const roster = new Roster(firstIndex);
@@ -70,12 +76,16 @@ export async function surveyRun(
     isFullyTimed: true,
   };
   let noEvents: InputError | undefined;
+  const errors = new Map<ObservedSource, InputError>();
   const numbering = new Numbering();
   for (const { source, stream } of opened) {
     const offset = found.events;
     try {
       for await (const event of stream.events) {
+        const { file, line } = event.place;
+        for (const error of known) if (error.place.file === file && error.place.line === line) throw error;
         const step: AnyStep = readStep(event);
+        numbering.add(event, source);
         const { server, voters, index = 0 } = step;
         const parts = servers.getOrInsertComputed(server, () => []);
         if (servers.size > maxServers)
@@ -85,7 +95,6 @@ export async function surveyRun(
         roster.add(step);
         if (voters !== undefined)
           configurations.getOrInsertComputed(index, () => ({ voters, place: event.place }));
-        numbering.add(event, source);
         found.events += 1;
         found.hasClocks ||= event.clock !== undefined;
         found.hasTimestamps ||= event.start !== undefined;
@@ -93,17 +102,37 @@ export async function surveyRun(
         onEvent(found.events);
       }
     } catch (error) {
-      if (!isSilentLog(error)) throw error;
-      noEvents ??= error as InputError;
+      if (!(error instanceof InputError) || error.code === 'limit') throw error;
+      if (isSilentLog(error)) noEvents ??= error;
+      else errors.set(source, error);
     }
     // A process that only relays vector clocks is not a server.
     const isRelay = (stream.header.loggedClocks?.size ?? 0) > 0;
-    if (found.events === offset && !isRelay) found.emptyFiles.push(source.file);
+    if (found.events === offset && !isRelay && !errors.has(source)) found.emptyFiles.push(source.file);
   }
-  if (found.events === 0) throw noEvents ?? new InputError('no-events', 'the logs have no events.');
+  const [malformed] = [...known, ...errors.values()];
+  if (found.events === 0)
+    throw malformed ?? noEvents ?? new InputError('no-events', 'the logs have no events.');
+  const gap = numbering.gap();
+  if (gap !== undefined) {
+    const reopened: OpenedSource[] = [];
+    for (const { source, stream } of opened)
+      reopened.push({
+        source,
+        stream: found.emptyFiles.includes(source.file) ? stream : await source.open(),
+      });
+    return surveyRun(reopened, readStep, firstIndex, onEvent, [...known, ...errors.values(), gap]);
+  }
   for (const [server, parts] of servers) sortParts(server, parts);
-  const truncatedProcess = numbering.finish();
-  return { ...found, truncatedProcess, servers, roster, configurations };
+  const isGapless = errors.keys().every((source) => endsItsServers(source, servers));
+  const { truncatedProcess } = numbering;
+  return { ...found, truncatedProcess, servers, roster, configurations, malformed, isGapless };
+}
+
+/** A file without valid events could be the first of any server. */
+function endsItsServers(file: ObservedSource, servers: Survey['servers']): boolean {
+  const writers = [...servers.values()].filter((parts) => parts.some(({ source }) => source === file));
+  return writers.length > 0 && writers.every((parts) => parts.at(-1)?.source === file);
 }
 
 /** Checks the optional sequence numbers and clocks, across files. */
@@ -132,9 +161,17 @@ class Numbering {
     this.#checker.add({ process, seq, clock, place });
   }
 
-  /** Returns a process whose last lines are missing. */
-  finish(): string | undefined {
-    this.#checker.finish();
+  /** The error at a line that follows a missing sequence number. */
+  gap(): InputError | undefined {
+    try {
+      return void this.#checker.finish();
+    } catch (error) {
+      if (error instanceof InputError) return error;
+      throw error;
+    }
+  }
+
+  get truncatedProcess(): string | undefined {
     return [...this.#seen].find(([process, count]) => count > (this.#own.get(process) ?? 0))?.[0];
   }
 }
@@ -153,6 +190,7 @@ function sortParts(server: string, parts: Part[]): void {
 
 /** @throws InputError if the trace does not show the initial voters */
 export function inferVoters(survey: Survey, file: string): readonly string[] {
+  if (survey.malformed !== undefined) return likelyVoters(survey.roster);
   const configured = configuredVoters(survey.roster, file);
   if (configured !== undefined) return configured;
   const { replicas, candidates } = survey.roster;

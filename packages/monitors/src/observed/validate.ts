@@ -13,6 +13,7 @@ import {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import type { LogOptions } from '../replicated-log/validate.js';
+import { isCertain, unreadWarning } from './malformed.js';
 import { serverList } from './monitor.js';
 import {
   type Attempt,
@@ -52,22 +53,19 @@ export async function validateObserved(
     events: 0,
     matched: 0,
   } as const;
+  let malformed: InputError | undefined;
   try {
     const run = await openRun(spec, sources as Run['sources'], options.follow === true, context);
+    malformed = run.survey?.malformed;
     const attempt = await checkInOrder(run, options.together === true);
     const { order, matched, failure, warning } = attempt;
+    const verdict = await verdictOf(run, attempt, context);
+    if (malformed !== undefined && !(verdict.verdict === 'diverges' && stands(run, attempt))) throw malformed;
     const skippedLines = run.streams.flatMap(({ leftOut }) => leftOut);
     const records = sumRecords(run.streams.map((stream) => stream.records));
-    const truncated = failure === undefined ? run.survey?.truncatedProcess : undefined;
-    const silent = failure === undefined ? serversWithoutFile(run) : [];
     const uncompared = [
       ...(warning === undefined ? [] : [warning]),
-      ...(truncated === undefined
-        ? []
-        : [`the clocks show that the last lines of ${truncated} are missing.`]),
-      ...(silent.length === 0
-        ? []
-        : [`there are no lines of ${serverList(silent)} to check. ${askForFiles}.`]),
+      ...(failure === undefined ? absentLines(run) : []),
     ];
     const match: MatchReport = {
       ...base,
@@ -79,10 +77,11 @@ export async function validateObserved(
         ...run.streams.flatMap(({ warnings }) => warnings),
         ...(run.survey?.emptyFiles.map(silentLogWarning) ?? []),
         ...uncompared,
+        ...(malformed === undefined ? [] : [unreadWarning(malformed)]),
       ].concat(mixedOrderWarning(run.streams.map(({ header }) => header)) ?? []),
       ...(skippedLines.length === 0 ? {} : { skippedLines }),
       ...(records && { records }),
-      ...(await verdictOf(run, attempt, context)),
+      ...verdict,
       seconds: seconds(),
     };
     const dropped = run.streams.flatMap(({ header }) => header.dropped ?? []);
@@ -99,9 +98,24 @@ export async function validateObserved(
     };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const reason = formatError(error);
+    const reason = formatError(malformed ?? error);
     return concludeTrace({ ...base, verdict: 'could not tell', reason, warnings: [], seconds: seconds() });
   }
+}
+
+function absentLines(run: Run): readonly string[] {
+  const truncated = run.survey?.truncatedProcess;
+  const silent = serversWithoutFile(run);
+  return [
+    ...(truncated === undefined ? [] : [`the clocks show that the last lines of ${truncated} are missing.`]),
+    ...(silent.length === 0 ? [] : [`there are no lines of ${serverList(silent)} to check. ${askForFiles}.`]),
+  ];
+}
+
+function stands({ guessesVoters, survey }: Run, { failure, order, isRealTime }: Attempt): boolean {
+  const isTotal = order === 'total' && isRealTime === true;
+  const known = { statesVoters: guessesVoters !== true, isGapless: survey?.isGapless === true, isTotal };
+  return failure !== undefined && isCertain(failure, known);
 }
 
 async function verdictOf(
@@ -135,7 +149,8 @@ async function verdictOf(
 }
 
 function unknownVoters({ constants }: Run): Pick<TraceReport, 'verdict' | 'reason'> {
-  const reason = `the header does not list the voters, so a quorum that is too small would pass if one of them logged nothing. List them all, as in "constants": {"Voters": ${JSON.stringify(constants.voters)}}.`;
+  const voters = JSON.stringify(constants.voters);
+  const reason = `the header does not list the voters, so a quorum that is too small would pass if one of them logged nothing. List them all, also the silent ones, as in "constants": {"Voters": ${voters}}, or pass --constant 'Voters=${voters.replaceAll("'", '\\u0027')}'.`;
   return { verdict: 'could not tell', reason };
 }
 

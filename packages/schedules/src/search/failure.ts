@@ -103,7 +103,7 @@ function violationOf(run: Run, { invariants }: TraceReport): Failure | undefined
   return { run, kind: title, title, details, story: storyUpTo(run, violation.line ?? 0) };
 }
 
-function divergenceOf(run: Run, { divergence, matched, reason }: TraceReport): Failure {
+function divergenceOf(run: Run, { divergence, matched, reason, warnings }: TraceReport): Failure {
   const story = storyUpTo(run, matched + 1);
   const found = divergence && firstMismatch(divergence);
   if (found === undefined) return { run, story, kind: 'diverges', title: reason ?? 'diverges', details: [] };
@@ -112,7 +112,7 @@ function divergenceOf(run: Run, { divergence, matched, reason }: TraceReport): F
   const { rule, bound } = divergence ?? {};
   const notes = bound === undefined ? [] : [bound];
   if (rule !== undefined) {
-    const details = [mismatch.message, ...ruleText(rule, noColours), ...notes];
+    const details = [mismatch.message, ...ruleText(rule, noColours), ...notes, ...warnings];
     return { run, story, kind: rule.name, title: `${text} violates ${rule.name}`, details };
   }
   const conjuncts = mismatch.conjuncts

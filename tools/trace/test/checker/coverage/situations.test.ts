@@ -3,6 +3,7 @@ import { synod } from '../../synod.js';
 import { createFixture, slow } from '../validate/fixtures.js';
 
 const { dir, write } = createFixture();
+const stored = createFixture();
 const run = (vote: string): string[] =>
   [
     { trace: 1, spec: 'ObservedRaft', order: 'total', constants: { Voters: ['a', 'b', 'c'] } },
@@ -23,6 +24,16 @@ it('counts the situations of the Raft traces that conform', slow, async () => {
     { name: 'a restart after a vote', count: 1, runs: 1 },
     { name: 'a restart', count: 1, runs: 1 },
   ]);
+});
+
+it.each(['check', 'validate', 'coverage'])('%s takes the voters from --constant', slow, async (command) => {
+  stored.write('run.ndjson', ['{"trace":1,"spec":"ObservedRaft","order":"total"}', ...run('a').slice(1)]);
+  const args = [command, 'run.ndjson', '--allow', 'nothing-to-check'];
+  const { status, stdout, stderr } = await synod(args, { cwd: stored.dir });
+  expect([status, stdout + stderr]).toEqual([2, expect.stringContaining(`--constant 'Voters=["a","b"]'`)]);
+  expect(await synod([...args, '--constant', 'Voters={a, b, c}'], { cwd: stored.dir })).toMatchObject({
+    status: 0,
+  });
 });
 
 it('refuses a threshold instead of ignoring it', slow, async () => {
