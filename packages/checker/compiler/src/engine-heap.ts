@@ -3,6 +3,7 @@ import type { Label } from '@synod/spec';
 import { labelKey } from '@synod/spec/internal';
 import type { TlaValue } from '@synod/tla';
 import { itemAt } from './builtins/functions.js';
+import { removeElement } from './builtins/sets.js';
 import { bindInternTable } from './codegen/run.js';
 import type { Engine } from './engine.js';
 import type { Span } from './parse/syntax.js';
@@ -55,6 +56,13 @@ export class EngineHeap {
       for (let i = 1; i < items.length; i++) parameters.push(toTla(items[i] as ConcreteValue));
       return new LazyLabel(actions[items[0] as number]?.name as string, parameters);
     });
+  }
+
+  /** The word of a set without one of its elements. */
+  without(word: number, element: TlaValue): number {
+    return this.enter(() =>
+      wordOf(removeElement(this.valueAt(word), fromTla(element), unknownSpan) as ConcreteValue),
+    );
   }
 
   /** Translates a state of another engine for the same model. */

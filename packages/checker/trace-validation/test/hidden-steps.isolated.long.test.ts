@@ -3,7 +3,7 @@ import { toJson } from '@synod/tla';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../tla/fuzz/random.js';
 import { reportTrace } from '../src/run/check-trace.js';
-import { HiddenSteps } from '../src/search/hidden-steps.js';
+import { HiddenSteps, type Need } from '../src/search/hidden-steps.js';
 import { randomRun, randomSpecification } from './oracle/generated-runs.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
@@ -63,7 +63,7 @@ function totalRun(space: StateSpace, hidden: readonly string[], rng: Random): re
 }
 
 it('hidden steps that wait give the result of trying them before every event', async () => {
-  const tally = { runs: 0, fewerStates: 0, conforms: 0, diverges: 0, violated: 0, unknown: 0 };
+  const tally = { runs: 0, actionWaits: 0, entryWaits: 0, conforms: 0, diverges: 0, violated: 0, unknown: 0 };
   for (let seed = 0; seed < runs(50); seed++) {
     const rng = random(165, seed);
     const generated = randomSpecification(rng);
@@ -77,6 +77,7 @@ it('hidden steps that wait give the result of trying them before every event', a
         run % 4 === 0
           ? randomRun(space, rng)
           : { header: { trace: 1, spec: 'M' }, events: totalRun(space, hidden, rng) };
+      if (events.length === 0) continue;
       const lines = [{ ...header, hidden }, ...events.slice(0, 'order' in header ? 5 : 7)];
       // A best-first search takes no hidden step that it does not need, so it may not see that a result is unknown.
       const isBestFirst = run % 4 === 1;
@@ -89,21 +90,24 @@ it('hidden steps that wait give the result of trying them before every event', a
         }));
         const isUnknown = isBestFirst && invariants?.[0]?.status === 'unknown';
         const outcome = isUnknown ? { verdict: 'conforms' } : { verdict: report.verdict, invariants };
-        return [{ ...outcome, matched: report.matched }, report.visited] as const;
+        return { ...outcome, matched: report.matched };
       };
-      const [result, visited] = check(isBestFirst ? 0 : undefined);
+      const before = vi.spyOn(HiddenSteps.prototype, 'before');
+      const result = check(isBestFirst ? 0 : undefined);
+      const needs = before.mock.results.map(({ value }) => value as readonly Need[]);
       vi.spyOn(HiddenSteps, 'of').mockReturnValue(undefined);
-      const [plain, plainVisited] = check();
+      const plain = check();
+      expect(before).toHaveBeenCalledTimes(needs.length);
       vi.restoreAllMocks();
       const context = [seed, run, text, generated.config, ...lines.map((line) => JSON.stringify(line))];
       expect(result, context.join('\n')).toEqual(plain);
       tally.runs++;
-      tally.fewerStates += Number(visited < plainVisited);
+      tally.actionWaits += Number(needs.some(({ length }) => length < hidden.length));
+      tally.entryWaits += Number(needs.flat().some(({ selects }) => selects !== undefined));
       if (plain.verdict === 'conforms' || plain.verdict === 'diverges') tally[plain.verdict]++;
       for (const { status } of plain.invariants ?? []) tally[status]++;
     }
   }
-  console.log(tally);
   for (const count of Object.values(tally)) expect(count).toBeGreaterThan(tally.runs / 100);
 });
 
@@ -168,5 +172,55 @@ Window == Cardinality(net) <= 2
     const report = await check(events);
     expect(report.verdict).toBe('could not tell');
     expect(JSON.stringify(report)).toContain('more than 100 states, most of them by Drop');
+  });
+});
+
+describe('a hidden step that may break a check is tried in every place', () => {
+  const text = String.raw`---- MODULE M ----
+EXTENDS Naturals
+VARIABLES net, stable, cache
+Init == net = {} /\ stable = FALSE /\ cache = [k \in 1..30 |-> 0]
+Send(n) == net' = net \cup {n} /\ UNCHANGED <<stable, cache>>
+Heal == stable' = TRUE /\ UNCHANGED <<net, cache>>
+Timeout(n) == n \notin net /\ UNCHANGED <<net, stable, cache>>
+Quiet(n) == (\E m \in net : m >= n /\ \A o \in net : o <= m) /\ UNCHANGED <<net, stable, cache>>
+Put(k) == cache' = [cache EXCEPT ![k] = 1] /\ UNCHANGED <<net, stable>>
+Miss(k) == cache[k] = 0 /\ UNCHANGED <<net, stable, cache>>
+Drop == \E n \in net : net' = net \ {n} /\ UNCHANGED <<stable, cache>>
+Evict == \E k \in 1..30 : cache[k] = 1 /\ cache' = [cache EXCEPT ![k] = 0] /\ UNCHANGED <<net, stable>>
+Spoil == \E k \in 1..30 : cache[k] = 1 /\ cache' = [cache EXCEPT ![k] = 2] /\ UNCHANGED <<net, stable>>
+Next == Heal \/ Drop \/ Evict \/ Spoil \/ \E n \in 1..30 : Send(n) \/ Timeout(n) \/ Quiet(n) \/ Put(n) \/ Miss(n)
+TypeOK == net \subseteq Nat /\ cache \in [1..30 -> {0, 1}]
+NoLateLoss == [][stable => net \subseteq net']_net
+====`;
+  const check = async (hidden: string, checks: string, events: readonly (readonly [string, number?])[]) =>
+    reportTrace(
+      traceOfLines(
+        { trace: 1, spec: 'M', hidden: [hidden] },
+        events.map(([action, ...params]) => ({ action, params })),
+      ),
+      await modelOfText(text, `INIT Init NEXT Next ${checks}`),
+      ['run'],
+      { maxFrontier: 100 },
+    );
+  const each = (action: string) => Array.from({ length: 30 }, (_, index) => [action, index + 1] as const);
+
+  it('so a loss may come before the step that forbids it', async () => {
+    const events = [['Send', 1], ['Heal'], ['Timeout', 1]] as const;
+    expect(await check('Drop', 'PROPERTY NoLateLoss', events)).toMatchObject({ verdict: 'conforms' });
+    const late = await check('Drop', 'PROPERTY NoLateLoss', [['Heal'], ['Send', 1], ['Timeout', 1]]);
+    expect(late.invariants).toMatchObject([{ status: 'violated' }]);
+  });
+
+  it('but an eviction that keeps the type waits', async () => {
+    const events = [...each('Put'), ...each('Miss')];
+    expect(await check('Evict', 'INVARIANT TypeOK', events)).toMatchObject({ verdict: 'conforms' });
+    const spoilt = await check('Spoil', 'INVARIANT TypeOK', events.slice(0, 2));
+    expect(spoilt.invariants).toMatchObject([{ status: 'unknown' }]);
+  });
+
+  it('and so do the losses that could enable an event which is enabled without them', async () => {
+    const events = [...each('Send'), ...each('Quiet')];
+    expect(await check('Drop', 'INVARIANT TypeOK', events)).toMatchObject({ verdict: 'conforms' });
   });
 });

@@ -7,7 +7,7 @@ import { type Access, isSamePlace, readsOf, solve } from './accesses.js';
 import { type Branch, branchesOf, type Clause } from './branches.js';
 import { type Bindings, evaluate } from './evaluate.js';
 import { changedInstances, type Family, familiesOf } from './instances.js';
-import { normalize, Unrecognized } from './normalize.js';
+import { conjunctsOf, normalize, operandsOf, Unrecognized } from './normalize.js';
 
 /** Returns every result that a read can have, or undefined if they are not known. */
 export type PossibleResults = (read: Access) => readonly TlaValue[] | undefined;
@@ -31,6 +31,8 @@ export interface EntryAccesses {
   readonly inside: readonly Access[];
   /** Reads only. */
   readonly outside: readonly Access[];
+  /** Whether its only condition is `x \in variable`, for a name `x` that it chooses freely. */
+  readonly takesAnyElement: boolean;
 }
 
 interface BoundBranch extends Pick<Branch, 'conditions' | 'assignments'> {
@@ -99,10 +101,15 @@ export class FootprintAnalysis {
     return [
       ...predicates.flatMap(
         (body) =>
-          ifRecognized(() => readsOf(normalize(body, lowering), 1).map((read) => bound(read, new Map()))) ??
-          whole(body),
+          ifRecognized(() =>
+            conjunctsOf(normalize(body, lowering))
+              .flatMap(checkReads)
+              .map((read) => bound(read, new Map())),
+          ) ?? whole(body),
       ),
-      ...[...others, ...actionConstraints.map(({ body }) => body)].flatMap(whole),
+      ...others.flatMap(whole),
+      // It may exclude a step that changes nothing that it reads.
+      ...(actionConstraints.length > 0 ? this.everything.accesses.filter(({ type }) => type === 'read') : []),
     ];
   });
 
@@ -219,6 +226,14 @@ function footprintOf(branches: readonly BoundBranch[]): Footprint {
   return { accesses, isDeterministic, isRefuted, entry: () => entryAccesses(branches) };
 }
 
+/** The reads of a conjunct. For `f \in [S -> T]`, that of the entries has T as its value. */
+function checkReads(conjunct: Formula): readonly Access<Formula>[] {
+  const [f, type] = operandsOf(conjunct, '\\in') ?? [];
+  const reads = readsOf(conjunct, 1);
+  if (f?.op !== 'variable' || type?.op !== 'functionSet') return reads;
+  return reads.map((read) => (read.formula === f ? { ...read, keys: [undefined], value: type.range } : read));
+}
+
 function entryAccesses(branches: readonly BoundBranch[]): EntryAccesses | undefined {
   const [inside, outside]: [Access[], Access[]] = [[], []];
   let first: Access<Formula> | undefined;
@@ -234,7 +249,19 @@ function entryAccesses(branches: readonly BoundBranch[]): EntryAccesses | undefi
       (isInside ? inside : outside).push(bound(access, bindings));
     }
   }
-  return first && { variable: first.variable, depth: first.keys.length, inside, outside };
+  const takesAnyElement =
+    outside.length === 0 &&
+    branches.length === 1 &&
+    branches
+      .flatMap(({ conditions }) => conditions)
+      .every(({ formula }) => {
+        const [element, set] = operandsOf(formula, '\\in') ?? [];
+        return (
+          (element?.op === 'local' && set?.op === 'variable') || operandsOf(formula, 'label') !== undefined
+        );
+      }) &&
+    inside.some(({ tests }) => tests === 'element');
+  return first && { variable: first.variable, depth: first.keys.length, inside, outside, takesAnyElement };
 }
 
 function bound(

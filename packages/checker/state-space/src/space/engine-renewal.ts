@@ -38,6 +38,11 @@ export function engineRenewal(
     // The model outlives the run, and so would any garbage in its engine.
     renew: () => createSpace(isModelEngine || isFull() ? heap.createEngine() : engine),
     save: (state) => ({ state: { heap, words: states.words(state).slice() } }),
+    without(state, variable, element) {
+      const words = states.words(state);
+      engine.successor.set(words.with(variable, heap.without(words[variable] as number, element)));
+      return states.add();
+    },
     load({ state }) {
       const saved = state instanceof InPlaceState ? state.encode(heap) : (state as EncodedState);
       engine.successor.set(heap.copyState(saved.heap, saved.words));

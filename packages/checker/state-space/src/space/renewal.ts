@@ -1,7 +1,7 @@
 // A space that is explored on demand remembers every state. A long run therefore continues in a new space from time
 // to time, with only the states that it needs, and leaves the old one to the garbage collector. No state ID can dangle.
 import type { InPlaceEngine, InPlaceOptions } from '@synod/compiler/internal';
-import type { Json } from '@synod/tla';
+import type { Json, TlaValue } from '@synod/tla';
 import type { Footprints } from './footprints.js';
 import type { Pattern } from './pattern.js';
 import type { ExtendedSpace, StateSpace } from './state-space.js';
@@ -32,8 +32,6 @@ export interface Renewal {
   readonly hasExcluded: () => boolean;
   /** Whether a constraint has excluded a transition, in any space. */
   readonly hasExcludedStep?: () => boolean;
-  /** In a space that evaluates checks on its steps, whether one has failed. */
-  readonly hasFailed?: () => boolean;
   /** The scans since the last call. */
   readonly takeScans: () => readonly Scan[];
   /** The user's own formulas that lead to a scan in a bundled module. */
@@ -46,6 +44,8 @@ export interface Renewal {
   readonly renew: () => ExtendedSpace;
   readonly save: (state: number) => SavedState;
   readonly load: (saved: SavedState) => number;
+  /** The state in which the set in a variable lacks an element. */
+  readonly without?: ((state: number, variable: number, element: TlaValue) => number) | undefined;
   /** Absent without a compiled module. It is kept here because a copy of the space with other steps must lose it. */
   readonly footprints?: (() => Footprints) | undefined;
   /** Creates an engine whose states `load` accepts too. Absent without a compiled module. */

@@ -1,7 +1,8 @@
 // Reconstructs the steps of a matching behaviour, including its hidden steps.
-import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
+import type { StateSpace } from '@synod/state-space/internal';
 import type { RunValidation, SearchContext } from '../run/validate.js';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
+import type { HiddenStep } from '../search/matcher.js';
 import type { Cut, Walk } from '../search/search.js';
 
 /** The step of an event, or a hidden step before it. */
@@ -32,6 +33,10 @@ export function behaviourOf(
   walk: Walk,
 ): MatchedBehaviour {
   const hidden = trace.header.hidden.map((action) => ({ action, parameters: [] }));
+  const anyStep = (state: number): readonly HiddenStep[] =>
+    hidden.flatMap((query) =>
+      Array.from(space.steps(state, query), ({ to }) => ({ from: state, query, to })),
+    );
   const cursor = [...cut];
   for (const { process } of walk.steps) cursor[process] = (cursor[process] as number) - 1;
   const earlier = cursor.reduce((sum, count) => sum + count, 0);
@@ -40,10 +45,14 @@ export function behaviourOf(
     const index = cursor[process] as number;
     cursor[process] = index + 1;
     const from = steps.at(-1)?.to ?? walk.start;
-    const between = stepsBetween(space, hidden, kindAt(search, process, index), from, state);
-    for (const { label, to } of between.hidden)
-      steps.push({ process, index, isHidden: true, label: label.key, to });
-    steps.push({ process, index, isHidden: false, label: between.eventLabel, to: state });
+    const kind = kindAt(search, process, index);
+    // A walk that avoids a violation may take hidden steps that the event does not need.
+    const between =
+      stepsBetween(space, (at) => search.matcher.neededSteps(kind, at), kind, from, state) ??
+      stepsBetween(space, anyStep, kind, from, state);
+    for (const step of between?.hidden ?? [])
+      steps.push({ process, index, isHidden: true, label: labelOf(space, step), to: step.to });
+    steps.push({ process, index, isHidden: false, label: between?.eventLabel, to: state });
   }
   return { start: walk.start, steps, earlier, isFromStart: earlier === 0 && checkpoint === undefined };
 }
@@ -58,24 +67,26 @@ export function kindAt({ matcher, kinds }: SearchContext, process: number, index
  */
 function stepsBetween(
   space: StateSpace,
-  hidden: readonly StepQuery[],
+  hiddenSteps: (state: number) => readonly HiddenStep[],
   kind: EventKind,
   from: number,
   to: number,
-): { readonly hidden: readonly SpaceStep[]; readonly eventLabel: string | undefined } {
+): { readonly hidden: readonly HiddenStep[]; readonly eventLabel: string | undefined } | undefined {
   const { checks } = kind;
-  const paths = new Map<number, readonly SpaceStep[]>([[from, []]]);
+  const paths = new Map<number, readonly HiddenStep[]>([[from, []]]);
   for (const [state, path] of paths) {
     if (mayStutter(kind) && state === to && satisfiesChecks(checks, to))
       return { hidden: path, eventLabel: undefined };
     for (const step of candidateSteps(space, state, kind)) {
       if (step.to === to) return { hidden: path, eventLabel: step.label.key };
     }
-    for (const query of hidden) {
-      for (const step of space.steps(state, query)) {
-        if (!paths.has(step.to)) paths.set(step.to, [...path, step]);
-      }
-    }
+    for (const step of hiddenSteps(state)) if (!paths.has(step.to)) paths.set(step.to, [...path, step]);
   }
-  return { hidden: [], eventLabel: undefined };
+  return undefined;
+}
+
+function labelOf(space: StateSpace, { from, query, to }: HiddenStep): string | undefined {
+  // Listing the steps of a loss takes long if the set is large.
+  if (space.actions.get(query.action ?? '')?.arity === 0) return query.action;
+  return Array.from(space.steps(from, query)).find((step) => step.to === to)?.label.key;
 }

@@ -252,10 +252,7 @@ function ambiguousProblems(
       ? checkpoint.violations[hasStepFailures ? 'inSteps' : 'inStates'][index]
       : violationAt(evaluator.failuresAtStart(state), () => trace.header),
   ]);
-  // Only a matcher that knows of the failures tries the hidden steps that may lead to one.
-  const { matcher } = search;
-  const all = matcher.hides ? matcher.restricted(evaluator.restrict(space, () => false)) : matcher;
-  const frontier = propagateViolations(all, evaluator, new Map(starts), events, hasStepFailures);
+  const frontier = propagateViolations(search.matcher, evaluator, new Map(starts), events, hasStepFailures);
   const violation = [...frontier.values()].find((entry) => entry !== undefined);
   return violation === undefined ? [] : [undecidedReport(violation.failures, violation.place, evaluator)];
 }

@@ -75,6 +75,7 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
   setVariableMatcher(product, lift(variableMatcherOf(space)));
   return withRenewal(product, {
     ...renewal,
+    without: undefined,
     load,
     save: (state) => ({ ...renewal.save(originalOf(state)), memory: at(state).memory }),
     renew() {

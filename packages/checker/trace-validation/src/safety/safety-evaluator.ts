@@ -115,8 +115,7 @@ export class SafetyEvaluator {
       // An error in one instance of a check can hide the value of another.
       return lastError === undefined ? [...failedNames].filter((name) => isExcluded({ name })) : undefined;
     };
-    const hasFailed = (): boolean => this.findings.failedNames.size > 0;
-    return withRenewal({ ...space, steps }, { ...renewal, renew, enforced, hasFailed });
+    return withRenewal({ ...space, steps }, { ...renewal, renew, enforced });
   }
 
   /** An evaluator of the same checks in a renewal of its space. */

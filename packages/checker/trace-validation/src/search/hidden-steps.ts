@@ -1,17 +1,25 @@
 // Decides which hidden steps an event needs. Any other can wait: taken after the event, or not at all, it leads to the
 // same state. So the states that are left out are all reached later, by hidden steps from those that are kept, and a
-// lost message never has to be tried before a receive.
+// lost message never has to be tried before a receive. A step that may falsify a check never waits, since its place in
+// the run may decide the result.
 import type { Access, EntryAccesses } from '@synod/compiler/internal';
 import { type Renewal, renewalOf } from '@synod/state-space/core/internal';
 import type { StateSpace, StepQuery } from '@synod/state-space/internal';
 import { at, DOMAIN, difference, equal, type TlaMapping, TlaSet, type TlaValue } from '@synod/tla';
-import type { EventKind } from './bind.js';
+import { isElement } from '@synod/tla/internal';
+import { type EventKind, mayStutter } from './bind.js';
 import { isWrite, mayEnable, mayOverlap } from './partial/event-footprints.js';
 
 /** A hidden action that an event needs. With `selects`, it needs only some of its steps. */
 export interface Need {
   readonly query: StepQuery;
   readonly selects?: (from: readonly TlaValue[], to: readonly TlaValue[]) => boolean;
+  /** For a loss of any element of a variable, those that `selects` accepts. Listing all steps of a large set is slow. */
+  readonly loses?:
+    | { readonly variable: number; readonly elements: (of: TlaSet) => readonly TlaValue[] }
+    | undefined;
+  /** Whether its steps can only enable the event, and so can wait in a state in which that is enabled already. */
+  readonly onlyEnables?: boolean;
 }
 
 interface HiddenAction {
@@ -46,6 +54,10 @@ const isAbove = (read: Access, write: Access): boolean =>
 const mayFalsify = (read: Access, write: Access): boolean =>
   !isWrite(read) && isWrite(write) && read.trend * write.trend <= 0;
 
+/** Whether an entry gets a value from the set that a check demands. */
+const keepsType = (check: Access, { type, keys, value, isPresent }: Access): boolean =>
+  type === 'assign' && keys.length === 1 && isPresent === undefined && isElement(value, check.value) === true;
+
 const writesCommute = (own: Access, other: Access): boolean =>
   own.type === other.type && (own.type === 'offset' || own.trend * other.trend > 0);
 
@@ -77,7 +89,11 @@ function hiddenAction(query: StepQuery, footprints: Footprints): HiddenAction {
   const { accesses, entry: entryOf } = footprints.ofStep(query);
   const found = entryOf?.();
   const effects = {
-    mayFalsify: someOverlap(footprints.ofAllChecks(), accesses, mayFalsify),
+    mayFalsify: someOverlap(
+      footprints.ofAllChecks(),
+      accesses,
+      (a, b) => mayFalsify(a, b) && !keepsType(a, b),
+    ),
     mayRepair: someOverlap(footprints.ofAllChecks(), accesses, mayEnable),
   };
   if (found === undefined || someOverlap(found.outside, found.inside, (_, other) => isWrite(other)))
@@ -87,46 +103,28 @@ function hiddenAction(query: StepQuery, footprints: Footprints): HiddenAction {
   return { query, accesses, entry, isLoss, ...effects };
 }
 
-const maxPause = 250;
-
 export class HiddenSteps {
-  /** Whether a hidden step may falsify an invariant, a property or a constraint. */
-  readonly mayFalsify: boolean;
   readonly #footprints: Footprints;
   readonly #actions: readonly HiddenAction[];
   /** By an event's action and what it observes. */
   readonly #isFree = new Map<string, boolean>();
-  #pause = 0;
-  #skipped = 0;
 
   /** Undefined if every hidden step has to be tried before every event. */
   static of(space: StateSpace, hidden: readonly StepQuery[]): HiddenSteps | undefined {
     const footprints = hidden.length > 0 ? renewalOf(space).footprints?.() : undefined;
-    return footprints && new HiddenSteps(footprints, hidden);
+    const steps = footprints && new HiddenSteps(footprints, hidden);
+    return steps !== undefined && steps.#actions.some((action) => !action.mayFalsify) ? steps : undefined;
   }
 
   private constructor(footprints: Footprints, hidden: readonly StepQuery[]) {
     this.#footprints = footprints;
     this.#actions = hidden.map((query) => hiddenAction(query, footprints));
-    this.mayFalsify = this.#actions.some((action) => action.mayFalsify);
-  }
-
-  /**
-   * Runs a search of the steps that wait, if they may falsify a check. While they lead to too many states, it is run ever
-   * more rarely.
-   *
-   * @param search returns whether it was complete
-   */
-  probe(search: () => boolean): void {
-    if (!this.mayFalsify || this.#skipped++ < this.#pause) return;
-    this.#pause = search() ? 0 : Math.min(2 * this.#pause + 1, maxPause);
-    this.#skipped = 0;
   }
 
   /**
    * Whether an event needs no hidden step, whatever its values.
    *
-   * @param isChecked whether a check has failed or a constraint has excluded a step. A step that may change one then never waits
+   * @param isChecked whether a check or a constraint has excluded a step, so that it is a guard of every event
    */
   isFree(kind: EventKind, isChecked: boolean): boolean {
     const { steps, checks, step } = kind;
@@ -141,21 +139,29 @@ export class HiddenSteps {
     if (this.isFree(kind, isChecked)) return [];
     const event = this.#accessesOf(kind);
     const needed = this.#needed(event, isChecked);
+    const step = kind.step === false ? undefined : this.#footprints.ofStep(kind.steps);
+    const hasOneResult = step === undefined || (step.isDeterministic && !mayStutter(kind));
+    const operands = step?.accesses.filter(({ type }) => type === 'read') ?? [];
     return needed.map((action): Need => {
       const { query, entry, isLoss } = action;
       const later = [...event, ...needed.flatMap((other) => (other === action ? [] : other.accesses))];
       if (entry === undefined || isForced(action, isChecked) || mayPrecede(entry.outside, false, later))
         return { query };
       const { variable, depth, inside } = entry;
-      const selects: Need['selects'] = (from, to) => {
-        const changed = changedKeys(from[variable] as TlaValue, to[variable] as TlaValue, depth);
+      const isNeeded = (changed: readonly TlaValue[]): boolean => {
         const own = inside.map((access) => ({
           ...access,
           keys: access.keys.map((key, i) => changed[i] ?? key),
         }));
         return mayPrecede(own, isLoss, later);
       };
-      return { query, selects };
+      const selects: Need['selects'] = (from, to) =>
+        isNeeded(changedKeys(from[variable] as TlaValue, to[variable] as TlaValue, depth));
+      const elements = (of: TlaSet): readonly TlaValue[] =>
+        of.elements.filter((element) => isNeeded([element]));
+      const loses = isLoss && entry.takesAnyElement ? { variable, elements } : undefined;
+      const onlyEnables = isLoss && hasOneResult && !someOverlap(operands, inside, () => true);
+      return { query, selects, loses, onlyEnables };
     });
   }
 
@@ -184,5 +190,5 @@ export class HiddenSteps {
 }
 
 function isForced(action: HiddenAction, isChecked: boolean): boolean {
-  return isChecked && (action.mayFalsify || action.mayRepair);
+  return action.mayFalsify || (isChecked && action.mayRepair);
 }

@@ -7,7 +7,7 @@ import {
   variableMatcherOf,
 } from '@synod/state-space/core/internal';
 import type { StateSpace, StepQuery } from '@synod/state-space/internal';
-import type { InputError } from '@synod/tla';
+import type { InputError, TlaSet } from '@synod/tla';
 import { type Check, candidateSteps, type EventKind, mayStutter } from './bind.js';
 import { HiddenSteps, type Need } from './hidden-steps.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
@@ -21,8 +21,11 @@ const cachedDeadlineCheckInterval = 4096;
 /** A report speaks of all states that hidden steps reach, unless they are more than this. */
 const maxExplainedStates = 1000;
 
-/** Before an event, the checks are evaluated in this many of the states that waiting hidden steps reach. */
-const maxProbedStates = 200;
+export interface HiddenStep {
+  readonly from: number;
+  readonly query: StepQuery;
+  readonly to: number;
+}
 
 /**
  * Computes an event's successor states in a state space, allowing for hidden steps (steps that the trace does not
@@ -36,7 +39,7 @@ export class Matcher {
   readonly #closures = new Map<number, readonly number[]>();
   readonly #everyStep: readonly Need[];
   #analysis: () => HiddenSteps | undefined;
-  /** Whether a check has failed, or a constraint has excluded a step. */
+  /** Whether a check or a constraint has excluded a step. */
   #isChecked = false;
   /** The number of steps that each hidden action has taken. */
   readonly #counts = new Map<StepQuery, number>();
@@ -98,8 +101,7 @@ export class Matcher {
 
   /** Whether an event with these names may need a hidden step, for any values, while no step has been excluded. */
   mayNeed(kind: EventKind): boolean {
-    const analysis = this.#analysis();
-    return analysis === undefined || analysis.mayFalsify || !analysis.isFree(kind, false);
+    return this.#analysis()?.isFree(kind, false) !== true;
   }
 
   /** The hidden steps that may have to come before an event. */
@@ -114,7 +116,7 @@ export class Matcher {
    */
   closure(state: number, kind: EventKind): readonly number[] {
     const needs = this.#needs(kind);
-    const reach = (): readonly number[] => this.#closure([state], needs);
+    const reach = (): readonly number[] => this.#closure([state], needs, kind);
     if (needs.length === 0) return [state];
     return needs === this.#everyStep ? this.#closures.getOrInsertComputed(state, reach) : reach();
   }
@@ -130,9 +132,9 @@ export class Matcher {
     return all ? [...all] : this.#closure(states, [...new Set(kinds.flatMap((kind) => this.#needs(kind)))]);
   }
 
-  #closure(states: readonly number[], needs: readonly Need[]): readonly number[] {
+  #closure(states: readonly number[], needs: readonly Need[], kind?: EventKind): readonly number[] {
     const maxStates = this.#options.maxFrontier ?? defaultMaxFrontier;
-    const reached = this.#boundedClosure(states, needs, maxStates);
+    const reached = this.#boundedClosure(states, needs, maxStates, kind);
     if (reached === undefined) throw this.limitError(maxStates);
     return [...reached];
   }
@@ -146,15 +148,33 @@ export class Matcher {
   /** The successors of a state by one hidden step that an event needs. */
   hiddenSteps(state: number, kind: number): readonly number[] {
     this.#noticeChecks();
-    return this.#needs(this.kind(kind)).flatMap((need) => this.#stepsOf(state, need));
+    return this.#stepsBefore(this.kind(kind), state, this.#needs(this.kind(kind)));
   }
 
-  #stepsOf(from: number, { query, selects }: Need): readonly number[] {
-    const all = Array.from(this.#space.steps(from, query), ({ to }) => to);
+  /** The hidden steps from a state that an event may need. */
+  neededSteps(kind: EventKind, from: number): readonly HiddenStep[] {
+    return this.#needs(kind).flatMap((need) =>
+      this.#stepsOf(from, need).map((to) => ({ from, query: need.query, to })),
+    );
+  }
+
+  #stepsBefore(kind: EventKind | undefined, from: number, needs: readonly Need[]): readonly number[] {
+    const mayWait = kind !== undefined && needs.every(({ onlyEnables }) => onlyEnables === true);
+    if (mayWait && this.#successorsOf(kind, from).length > 0) return [];
+    return needs.flatMap((need) => this.#stepsOf(from, need));
+  }
+
+  #stepsOf(from: number, { query, selects, loses }: Need): readonly number[] {
+    const space = this.#space;
+    const { without } = renewalOf(space);
     const taken =
-      selects === undefined
-        ? all
-        : all.filter((to) => selects(this.#space.values(from), this.#space.values(to)));
+      loses && without
+        ? loses
+            .elements(space.values(from)[loses.variable] as TlaSet)
+            .map((element) => without(from, loses.variable, element))
+        : Array.from(space.steps(from, query), ({ to }) => to).filter(
+            (to) => selects?.(space.values(from), space.values(to)) ?? true,
+          );
     this.#counts.set(query, (this.#counts.get(query) ?? 0) + taken.length);
     return taken;
   }
@@ -163,33 +183,24 @@ export class Matcher {
     states: readonly number[],
     needs: readonly Need[],
     maxStates: number,
+    kind?: EventKind,
   ): ReadonlySet<number> | undefined {
     const reached = new Set(states);
     if (needs.length === 0) return reached;
     let expanded = 0;
     for (const from of reached) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      for (const need of needs) for (const to of this.#stepsOf(from, need)) reached.add(to);
+      for (const to of this.#stepsBefore(kind, from, needs)) reached.add(to);
       if (reached.size > maxStates) return undefined;
     }
     return reached;
   }
 
-  /** Evaluates the checks on the steps that wait, and after the event that would follow them. */
-  #probe(kind: EventKind, states: readonly number[]): void {
-    if (this.#isChecked || renewalOf(this.#space).hasFailed === undefined) return;
-    this.#analysis()?.probe(() => {
-      const reached = this.#boundedClosure(states, this.#everyStep, states.length + maxProbedStates);
-      if (reached !== undefined) this.#matchingSuccessors(kind, reached);
-      return reached !== undefined;
-    });
-  }
-
   /** @returns whether `#isChecked` has just become true, so that the last result may lack states */
   #noticeChecks(): boolean {
     if (this.#isChecked || this.#analysis() === undefined) return false;
-    const { hasFailed, hasExcludedStep } = renewalOf(this.#space);
-    this.#isChecked = hasFailed?.() === true || hasExcludedStep?.() === true;
+    const { enforced = () => [], hasExcludedStep } = renewalOf(this.#space);
+    this.#isChecked = enforced()?.length !== 0 || hasExcludedStep?.() === true;
     if (this.#isChecked) this.#successorCache.clear();
     return this.#isChecked;
   }
@@ -206,7 +217,6 @@ export class Matcher {
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();
-    if (this.hides) this.#probe(this.kind(kind), [state]);
     const successors = this.hides
       ? [...this.#matchingSuccessors(this.kind(kind), this.closure(state, this.kind(kind)))]
       : this.#successorsOf(this.kind(kind), state);
@@ -226,8 +236,7 @@ export class Matcher {
     states: readonly number[],
     maxStates: number,
   ): { readonly after: ReadonlySet<number>; readonly looked: number } | undefined {
-    if (this.hides) this.#probe(this.kind(kind), states);
-    const reached = this.#boundedClosure(states, this.#needs(this.kind(kind)), maxStates);
+    const reached = this.#boundedClosure(states, this.#needs(this.kind(kind)), maxStates, this.kind(kind));
     if (reached === undefined) return undefined;
     const after = this.#matchingSuccessors(this.kind(kind), reached);
     return this.#noticeChecks() ? this.afterAny(kind, states, maxStates) : { after, looked: reached.size };
