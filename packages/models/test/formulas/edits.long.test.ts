@@ -19,7 +19,8 @@ describe('a wrong formula is reported at its line', () => {
     [
       'a deleted conjunct that recurs',
       ['Paxos/TypeOK', '&& k.Value.has(m.val); //       val : Value]', '; // val : Value]'],
-      'TypeOK.ts:20',
+      // The export `isMessage` differs too, and is located only as a whole.
+      'TypeOK.ts:20 TypeOK.ts:10',
     ],
     [
       'a captured variable',
@@ -57,9 +58,9 @@ describe('a wrong formula is reported at its line', () => {
     ['a weaker assumption', ['MultiPaxos/constants', 's > 0', 's >= 0'], 'constants.ts:36'],
   ])('%s', async (_, edit, place) => {
     const { differences } = await compareEdited(edit);
-    expect([...new Set(differences.map(({ code }) => `${basename(code.file)}:${code.line}`))]).toEqual([
-      place,
-    ]);
+    expect([...new Set(differences.map(({ code }) => `${basename(code.file)}:${code.line}`))]).toEqual(
+      place.split(' '),
+    );
   });
 });
 
