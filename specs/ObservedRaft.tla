@@ -15,6 +15,10 @@ CONSTANTS Voters,      \* the initial voters
 
 ASSUME VotersAssumption == Voters \subseteq Server /\ None \notin Server
 
+(* Whether a server adopts a configuration as soon as it appends its entry. *)
+(* A trace's header or a cfg file may override this.                       *)
+AdoptsOnAppend == FALSE
+
 Term == Nat
 Batch == Seq(Term \X Command)
 
@@ -46,7 +50,7 @@ VARIABLES
    log,         \* log[s]: disk[s] after the writes that are still buffered
    buffered,    \* buffered[s]: the slots that count in `acked` once flushed
    snapshot,    \* snapshot[s]: the number of slots that its snapshot covers
-   configs,     \* configs[s]: the configurations that s has adopted
+   configs,     \* configs[s]: the configurations of s, as described at Init
    votes,       \* all votes, each with the log of the voter
    campaign,    \* campaign[<<c, t>>]: the log and configuration of candidate c
    counted,     \* counted[<<c, t>>]: the configurations that c uses in term t
@@ -66,7 +70,11 @@ Init == /\ currentTerm = [s \in Server |-> 0]
         /\ votedFor = [s \in Server |-> None]
         /\ log = [s \in Server |-> <<>>] /\ disk = log
         /\ buffered = [s \in Server |-> {}] /\ snapshot = [s \in Server |-> 0]
-        /\ configs = [s \in Server |-> {Configuration(0, Voters, {})}]
+        /\ configs = [s \in Server |-> [
+              held |-> {Configuration(0, Voters, {})},  \* the last is in force
+              reached |-> 0,     \* the last entry of its log that it has adopted
+              truncated |-> {},  \* the voters of removed entries, until a Configure
+              reported |-> {}]]  \* all that it has adopted, with the entry's term
         /\ votes = {} /\ campaign = <<>> /\ counted = <<>>
         /\ leader = <<>> /\ led = <<>> /\ acked = <<>>
         /\ committed = <<>> /\ commitTerm = 0
@@ -76,9 +84,30 @@ Init == /\ currentTerm = [s \in Server |-> 0]
 SeenTerm(s) == Max(currentTerm[s], LastTerm(log[s]))
 HasLeader(t) == t \in DOMAIN leader
 Leads(s) == HasLeader(SeenTerm(s)) /\ leader[SeenTerm(s)] = s
-ConfigOf(s) == CHOOSE c \in configs[s] : \A d \in configs[s] : d.slot <= c.slot
-ConfigsUpTo(s, n) == {c \in configs[s] : c.slot <= n}
+Last(C) == CHOOSE c \in C : \A d \in C : d.slot <= c.slot
+ConfigOf(s) == Last(configs[s].held)
 LastCommitted == Origin + Len(committed)
+
+(* The value of `configs` after s has removed the entries after slot n.    *)
+ConfigsUpTo(s, n) ==
+   LET gone == {c \in configs[s].held : c.slot > n}
+   IN [configs EXCEPT ![s].held = @ \ gone, ![s].reached = Min(@, n),
+                      ![s].truncated = @ \cup {c.sets : c \in gone}]
+
+(* The last configuration that any server has reported for the first n     *)
+(* entries of the log l, if the entries after l are of term t.             *)
+TermAt(l, t, n) == IF n <= Len(l) THEN l[n][1] ELSE t
+Reported(l, t, n) ==
+   Last({[slot |-> r.slot, sets |-> r.sets] :
+            r \in {r \in UNION {configs[s].reported : s \in Server} :
+                      r.slot <= n /\ r.term = TermAt(l, t, r.slot)}}
+        \cup {Configuration(0, Voters, {})})
+
+(* 6: the first n entries in the log of s have no later configuration than *)
+(* the one that it uses.                                                   *)
+KeepsConfiguration(s, n) ==
+   LET c == Reported(log[s], -1, n)
+   IN c.slot <= ConfigOf(s).slot \/ c.sets = ConfigOf(s).sets
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Elections. A candidate is the leader as soon as a quorum has saved its  *)
@@ -112,7 +141,11 @@ Elect(c, t, l) ==
    /\ t > commitTerm => LeaderCompleteness(l, committed)
    /\ leader' = (t :> c) @@ leader
 
+(* A candidate has adopted the configurations in its snapshot, and perhaps *)
+(* those in its log.                                                       *)
 Campaign(s, t, l) ==
+   /\ <<s, t>> \notin DOMAIN campaign /\ ~ HasLeader(t) =>
+         KeepsConfiguration(s, IF AdoptsOnAppend THEN Len(l) ELSE Min(snapshot[s], Len(l)))
    /\ campaign' = campaign @@ (<<s, t>> :> [log |-> l, config |-> ConfigOf(s)])
    /\ counted' = counted @@ (<<s, t>> :> [now |-> ConfigOf(s), earlier |-> {}])
 
@@ -251,8 +284,9 @@ Replace(s, l, d) ==
       /\ LeaderAppendOnly(s, kept)
       /\ TruncatesOnlyConflicts(s, kept)
       /\ Save(s, l, d, {n \in added : l[n][1] >= currentTerm[s]}, 0)
-      /\ configs' = IF kept = Len(log[s]) THEN configs
-                    ELSE [configs EXCEPT ![s] = ConfigsUpTo(s, kept)]
+      /\ added # {} /\ AdoptsOnAppend =>
+            KeepsConfiguration(s, Min(configs[s].reached, kept))
+      /\ configs' = IF kept = Len(log[s]) THEN configs ELSE ConfigsUpTo(s, kept)
       /\ led' = [t \in DOMAIN led |->
                    IF t \in terms /\ End(l, added, t) > Len(led[t])
                    THEN Prefix(l, End(l, added, t)) ELSE led[t]]
@@ -379,8 +413,7 @@ Snapshot(server, index, term) ==
    IN /\ EntryExists(l, n)
       /\ Claim(server, l)
       /\ Save(server, After(log[server]), After(disk[server]), {}, Covered(l))
-      /\ configs' = IF IsPrefix(l, log[server]) THEN configs
-                    ELSE [configs EXCEPT ![server] = ConfigsUpTo(server, n)]
+      /\ configs' = IF IsPrefix(l, log[server]) THEN configs ELSE ConfigsUpTo(server, n)
       /\ OnSnapshot(server, index)
 -----------------------------------------------------------------------------
 (***************************************************************************)
@@ -397,6 +430,50 @@ ConfigurationsOverlap(old, new) ==
 (* committed.                                                              *)
 OneChangeAtATime(old, l) == old.slot <= Len(l) /\ IsCommitted(Prefix(l, old.slot))
 
+(* A leader commits an entry of its term t before it changes the voters,   *)
+(* or an earlier leader's change may yet come into force (Ongaro, "bug in  *)
+(* single-server membership changes", 2015). Joint consensus needs none.   *)
+CommitsBeforeChange(t, old, new) ==
+   \/ new.slot <= Len(campaign[<<leader[t], t>>].log)
+   \/ old.sets \subseteq new.sets \/ new.sets \subseteq old.sets
+   \/ \E n \in DOMAIN led[t] : led[t][n][1] = t /\ Replicated(t, n)
+
+(* 6: the log determines the voters. An entry has those that another line  *)
+(* has reported for it, and a snapshot adds no configuration.              *)
+VotersAgree(s, new, known) ==
+   known.slot = new.slot \/ new.slot <= snapshot[s] => new.sets = known.sets
+
+(* 6: the voters of a removed entry return only with an entry that has     *)
+(* them.                                                                   *)
+RevertsOnTruncation(s, new, known) ==
+   new.sets \in configs[s].truncated => new.sets = known.sets
+
+(* A new server may be started with the voters that it will have, and      *)
+(* report them while it catches up with the entry that adds it.            *)
+Joins(s, new, known) == s \in (UNION new.sets) \ (Voters \cup UNION known.sets)
+
+(* Server s holds the configuration `new`. If its log does not reach that  *)
+(* far yet, the entry is of its own campaign, or else the latest leader's. *)
+Adopt(s, new) ==
+   LET n == new.slot
+       stands == /\ <<s, SeenTerm(s)>> \in DOMAIN campaign
+                 /\ counted[<<s, SeenTerm(s)>>].now.slot <= ConfigOf(s).slot
+       t == IF stands THEN SeenTerm(s)
+            ELSE CHOOSE u \in DOMAIN led \cup {-1} : \A v \in DOMAIN led : v <= u
+       isCertain == n > 0 /\ (n <= Len(log[s]) \/ stands)
+       l == IF isCertain \/ t = -1 THEN log[s] ELSE led[t]
+       known == Reported(l, t, n)
+       counts == isCertain /\ ~ Joins(s, new, known)
+       report == [slot |-> n, term |-> TermAt(l, t, n), sets |-> new.sets]
+   IN /\ n > 0 /\ ~ (Leads(s) /\ TermAt(l, t, n) = SeenTerm(s)) =>
+            RevertsOnTruncation(s, new, known)
+      /\ counts => VotersAgree(s, new, known)
+      /\ configs' = [configs EXCEPT ![s] = [
+            held |-> {c \in @.held : c.slot < Max(1, n)} \cup IF n > 0 THEN {new} ELSE {},
+            reached |-> Max(@.reached, n),
+            truncated |-> {},
+            reported |-> @.reported \cup IF counts THEN {report} ELSE {}]]
+
 (* The server adopts the configuration of the entry at `index`.            *)
 Configure(server, index, voters, outgoing) ==
    LET n == Slot(index)
@@ -404,13 +481,12 @@ Configure(server, index, voters, outgoing) ==
        t == SeenTerm(server)
        used == counted[<<server, t>>]
        until == IF Leads(server) THEN Len(led[t]) ELSE Len(log[server])
-   IN /\ configs' = [configs EXCEPT ![server] =
-            IF n = 0 THEN ConfigsUpTo(server, 0)
-            ELSE ConfigsUpTo(server, n - 1) \cup {new}]
+   IN /\ Adopt(server, new)
       /\ IF /\ <<server, t>> \in DOMAIN counted
             /\ n > used.now.slot /\ new.sets # used.now.sets
          THEN /\ Leads(server) => ConfigurationsOverlap(used.now, new)
               /\ Leads(server) => OneChangeAtATime(used.now, led[t])
+              /\ Leads(server) => CommitsBeforeChange(t, used.now, new)
               /\ counted' = [counted EXCEPT ![<<server, t>>] =
                     [now |-> new,
                      earlier |-> used.earlier \cup
@@ -434,8 +510,7 @@ Restart(server, term, vote, index) ==
       /\ n = Len(l)
       /\ SaveVote(server, vote, term)
       /\ Save(server, l, l, {}, 0)
-      /\ configs' = [configs EXCEPT
-                       ![server] = ConfigsUpTo(server, CommonLength(log[server], l))]
+      /\ configs' = ConfigsUpTo(server, CommonLength(log[server], l))
       /\ OnRestart(server)
       /\ UNCHANGED <<committed, commitTerm>>
 -----------------------------------------------------------------------------

@@ -45,7 +45,7 @@ Recover(s, t, v, l) ==
       /\ SaveVote(s, v, t)
       /\ Save(s, l, l, {}, 0)
       /\ Queue(s, {})
-      /\ configs' = [configs EXCEPT ![s] = ConfigsUpTo(s, kept)]
+      /\ configs' = ConfigsUpTo(s, kept)
       /\ OnRestart(s)
       /\ UNCHANGED <<committed, commitTerm>>
 

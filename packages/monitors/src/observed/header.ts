@@ -7,7 +7,7 @@ import type { Constants } from './monitor.js';
 import { readQuorums } from './quorums.js';
 import { serversOf } from './steps.js';
 
-const constantNames = ['Voters', 'FirstIndex', 'Quorums'];
+const commonNames = ['Voters', 'FirstIndex', 'Quorums'];
 
 export interface DeclaredConstants extends Omit<Constants, 'voters'> {
   readonly voters: readonly string[] | undefined;
@@ -25,19 +25,23 @@ export function declaredConstants(header: TraceHeader): DeclaredConstants {
   const fail = (name: string, problem: string): never => {
     throw new InputError('constants', `constants.${name}: ${problem}.`, place);
   };
+  const constantNames = spec === 'ObservedLog' ? commonNames : [...commonNames, 'AdoptsOnAppend'];
   for (const name of constants.keys()) {
     if (!constantNames.includes(name))
       fail(
         name,
-        `a trace of ${spec} can set only Voters, FirstIndex and Quorums${didYouMean(name, constantNames)}`,
+        `a trace of ${spec} can set only ${constantNames.join(', ')}${didYouMean(name, constantNames)}`,
       );
   }
-  const [listed, firstIndex = 1, quorumSizes = []] = constantNames.map((name) => constants.get(name));
+  const [listed, firstIndex = 1, quorumSizes = [], adoptsOnAppend = false] = constantNames.map((name) =>
+    constants.get(name),
+  );
   const voters = listed === undefined ? undefined : (serversOf(fromJson(listed, { place })) ?? []);
   if (voters?.length === 0) fail('Voters', 'expected a non-empty array of server names or numbers');
   if (!Number.isSafeInteger(firstIndex)) fail('FirstIndex', 'expected an integer');
+  if (typeof adoptsOnAppend !== 'boolean') fail('AdoptsOnAppend', 'expected true or false');
   const quorums = readQuorums(quorumSizes, (problem) => fail('Quorums', problem));
-  return { voters, firstIndex: firstIndex as number, quorums };
+  return { voters, firstIndex: firstIndex as number, quorums, adoptsOnAppend: adoptsOnAppend === true };
 }
 
 /** @throws InputError unless the files agree on the specification, the constants and an order that is supported */

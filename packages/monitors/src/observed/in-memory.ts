@@ -45,10 +45,11 @@ function readSteps({ events }: Trace): { readonly steps: readonly Step[]; readon
 
 /** @throws InputError for invalid input that no violation precedes, or if neither the header nor a Configure line lists the voters */
 export function checkRaftRun(trace: Trace, files: readonly string[]): TraceReport {
-  const { voters: declared, firstIndex, quorums } = declaredConstants(trace.header);
+  const declared = declaredConstants(trace.header);
+  const { firstIndex } = declared;
   const { steps, malformed } = readSteps(trace);
   const inferVoters = malformed === undefined ? configuredVoters : likelyVoters;
-  const voters = declared ?? inferVoters(rosterOf(steps, firstIndex), undefined);
+  const voters = declared.voters ?? inferVoters(rosterOf(steps, firstIndex), undefined);
   if (voters === undefined)
     throw new InputError(
       'no-constants',
@@ -56,7 +57,7 @@ export function checkRaftRun(trace: Trace, files: readonly string[]): TraceRepor
     );
   const [table, situations] = [new EntryTable(), new Situations()];
   try {
-    const constants = { voters, firstIndex, quorums };
+    const constants = { ...declared, voters };
     const monitor = observedRaft.createMonitor({ constants, table, situations, order: 'total' });
     const failure = firstFailure(monitor, steps);
     const skipped = failure === undefined ? monitor.skippedEntry?.() : undefined;
@@ -72,7 +73,7 @@ export function checkRaftRun(trace: Trace, files: readonly string[]): TraceRepor
       ...(skipped && { verdict: 'could not tell', reason: formatError(skipped) }),
       ...(failure && rejection(failure, rosterOf(steps, firstIndex), guess)),
     });
-    const known = { statesVoters: declared !== undefined, isGapless: true, isTotal: true };
+    const known = { statesVoters: declared.voters !== undefined, isGapless: true, isTotal: true };
     const stands = report.verdict === 'diverges' && isCertain(failure as Failure, known);
     if (malformed !== undefined && !stands) throw malformed;
     if (report.verdict !== 'conforms') return report;

@@ -29,6 +29,13 @@ export const loggingHints: { readonly [rule: string]: string } = {
   RejectsStaleLeader: `${buffered}; one write saves entries and a term, and the term is logged first; StoreBatch repeats a replaced write before Restart (give Restart a lastTerm)`,
   LeaderHasMajority: `a candidate's own vote is not logged before its entries; ${lateWrite}; ${voters}; ${quorums}`,
   OneChangeAtATime: `Configure has another index than its entry; ${lateWrite}`,
+  CommitsBeforeChange: `the leader's no-op has no line; ${lateWrite}; a Flush line is missing`,
+  VotersAgree:
+    'Configure has another index than its entry; some servers list learners as voters; a server logs its Snapshot before the Configure lines that it covers',
+  RevertsOnTruncation:
+    'Configure is logged before the library has reverted; a leader logs Configure after it has sent the entry',
+  KeepsConfiguration:
+    'a Configure line is missing after a Restart or an installed Snapshot; AdoptsOnAppend is set, but the library adopts on apply',
   EntryExists: `${buffered}; Commit is logged before the entries or the snapshot that it covers`,
   CommitRule: `${lateWrite}; a Flush line is missing; ${survived}; ${voters}; ${quorums}`,
   Agreement: `${command}; an index is relative to a compacted log; ${clusters}`,

@@ -78,6 +78,7 @@ export interface Constants {
   readonly voters: readonly string[];
   readonly firstIndex: number;
   readonly quorums: readonly QuorumSizes[];
+  readonly adoptsOnAppend?: boolean;
 }
 
 /**

@@ -62,7 +62,7 @@ export async function openRun(
   const [[{ header }], [{ file }]] = [streams, sources];
   assertSameRun(streams.map((stream) => stream.header));
   for (const stream of streams) declaredConstants(stream.header);
-  const { voters, firstIndex, quorums } = declaredConstants(header);
+  const { voters, ...declared } = declaredConstants(header);
   const readStep = stepReader(spec, specification.signatures);
   const reporter = (verb: string) => (events: number) => {
     if (!follow && events % 1024 !== 0) return;
@@ -72,18 +72,18 @@ export async function openRun(
   };
   const run = { sources, streams, specification, readStep, onMatched: reporter('matched') };
   if (!follow) {
-    const survey = await surveyRun(opened, readStep, firstIndex, reporter('read'));
+    const survey = await surveyRun(opened, readStep, declared.firstIndex, reporter('read'));
     // An unread Configure line could replace an earlier one.
     const isConfigured = survey.roster.initialVoters.size > 0 && survey.malformed === undefined;
     return {
       ...run,
       survey,
       guessesVoters: voters === undefined && !isConfigured,
-      constants: { voters: voters ?? inferVoters(survey, file), firstIndex, quorums },
+      constants: { ...declared, voters: voters ?? inferVoters(survey, file) },
     };
   }
   if (voters !== undefined && header.declaresTotalOrder === true)
-    return { ...run, survey: undefined, constants: { voters, firstIndex, quorums } };
+    return { ...run, survey: undefined, constants: { ...declared, voters } };
   const message = `to follow a trace of ${spec}, its header needs "order": "total" and the initial voters: "constants": {"Voters": [...]}.`;
   throw new InputError('options', message, header.place);
 }

@@ -7,6 +7,12 @@ export const raftSituations = [
   'a restart after a vote',
   'a restart of a leader',
   'a restart that loses buffered entries',
+  'a membership change by a later leader',
+  'voters that two servers report',
+  'changed voters in a snapshot',
+  'a truncated membership change',
+  'voters that are reported after a truncation',
+  'a restart after a membership change',
 ] as const;
 
 export const logSituations = ['an overwritten value'] as const;

@@ -14,6 +14,7 @@ type Variant = readonly [model: string, overrides: string];
 const orderly = 'NEXT OrderlyNext';
 const buffered = 'AppendOnlyStep <- DurableAppendOnlyStep NEXT BufferedNext';
 const uncovered = 'Covered <- Uncovered';
+const fourServers = 'Server = {s1, s2, s3, s4} Voters = {s1, s2, s3, s4} MaxTerm = 3 Mistakes <- Stale';
 const constrained = 'ACTION_CONSTRAINT NoWastedVotes';
 
 /** Each with its number of states. */
@@ -21,6 +22,7 @@ const smallModels: readonly (readonly [...Variant, number])[] = [
   ['MCObservedRaft', uncovered, 22_180],
   ['MCObservedRaft', buffered, 9343],
   ['MCObservedRaftQueue', '', 1778],
+  ['MCObservedRaftMembers', '', 918],
   ['MCObservedRaft', `Quorums <- Flexible ${orderly}`, 957],
   ['MCObservedRaft', 'Server = {s1, s2} Voters = {s1}', 1853],
   ['MCObservedLog', '', 65_911],
@@ -40,6 +42,7 @@ const largeModels: typeof smallModels = [
     18_958,
   ],
   ['MCObservedRaft', `MaxTerm = 4 ${uncovered} ${orderly}`, 400_802],
+  ['MCObservedRaftMembers', fourServers, 327_195],
   ['MCRaftObserved', `MaxLen = 2 ${constrained}`, 108_408],
   ['MCRaftObserved', `Term = {1, 2, 3} ${constrained}`, 582_687],
   ['MCPaxosObserved', 'Ballot = {0, 1, 2}', 185_369],
@@ -58,13 +61,18 @@ const mutants: readonly (readonly [...Variant, string])[] = [
   ['MCObservedRaft', `CommitRule <- Off1 ${orderly}`, 'LeadersAreComplete'],
   ['MCObservedRaft', `CommitRule <- CountsAll MaxTerm = 4 ${uncovered} ${orderly}`, 'StateMachinesAgree'],
   ['MCObservedRaft', `RejectsStaleLeader <- Off2 ${orderly}`, 'LeadersOnlyAppend'],
+  ['MCObservedRaftMembers', `RevertsOnTruncation <- Off3 ${fourServers}`, 'LeadersAreComplete'],
   ['MCObservedLog', 'DecidedOnMajority <- Off2', 'DecisionsAreFinal'],
   ['MCObservedLog', 'DecidedEntrySurvives <- Off1', 'DecisionsAreFinal'],
   ['MCObservedLog', 'ConfigurationAgreement <- Off2', 'DecisionsAreFinal'],
 ];
 
 /** These are small enough for CI. */
-const paxosMutants: typeof mutants = [
+const smallMutants: typeof mutants = [
+  ['MCObservedRaftMembers', 'VotersAgree <- Off3', 'LeadersAreComplete'],
+  ['MCObservedRaftMembers', 'OneChangeAtATime <- Off2 MaxTerm = 3', 'LeadersAreComplete'],
+  ['MCObservedRaftMembers', 'KeepsConfiguration <- Off2', 'LeadersAreComplete'],
+  ['MCObservedRaftMembers', `CommitsBeforeChange <- Off3 MaxLen = 1 ${fourServers}`, 'LeadersAreComplete'],
   ...['OneValuePerBallot', 'KeepsEarlierValue', 'WasProposed', 'KeepsPromise'].map(
     (rule) => ['MCObservedPaxosMembers', `Waived = {"Agreement", "${rule}"}`, 'OneChosen'] as const,
   ),
@@ -104,7 +112,7 @@ describe('the models of the observed specifications', { timeout: 1_800_000 }, ()
     },
   );
 
-  it.each([...paxosMutants, ...(checksAll ? mutants : [])])(
+  it.each([...smallMutants, ...(checksAll ? mutants : [])])(
     '%s with %s violates %s',
     async (model, overrides, name) => {
       const { ending } = await explore([model, overrides], name);

@@ -27,7 +27,7 @@ export interface CompiledModule {
 /** @param edit changes the text of the module, and of those that it extends */
 export async function compileModule(
   spec: string,
-  { servers, voters, firstIndex, quorums }: Cluster,
+  { servers, voters, firstIndex, quorums, adoptsOnAppend = false }: Cluster,
   edit: (text: string, name: string) => string,
 ): Promise<CompiledModule> {
   const read = (name: string): string => edit(readFileSync(join(root, 'specs', `${name}.tla`), 'utf8'), name);
@@ -40,7 +40,9 @@ export async function compileModule(
     Voters: set(voters),
     FirstIndex: firstIndex,
     Quorums: set(quorums.map((sizes) => fromJson({ ...sizes }))),
-    ...(spec === 'ObservedRaft' ? { Command: set(commands), None: 'None' } : { Value: set(commands) }),
+    ...(spec === 'ObservedRaft'
+      ? { Command: set(commands), None: 'None', AdoptsOnAppend: adoptsOnAppend }
+      : { Value: set(commands) }),
   };
   const model = modulesModel(modules, module, {
     ...parseConfig(`SPECIFICATION ${prefix}Spec`, 'cfg'),
@@ -69,7 +71,12 @@ export function traceText(spec: string, cluster: Cluster, lines: readonly Line[]
   const header = {
     trace: 1,
     spec,
-    constants: { Voters: cluster.voters, FirstIndex: cluster.firstIndex, Quorums: cluster.quorums },
+    constants: {
+      Voters: cluster.voters,
+      FirstIndex: cluster.firstIndex,
+      Quorums: cluster.quorums,
+      ...(spec === 'ObservedRaft' && cluster.adoptsOnAppend && { AdoptsOnAppend: true }),
+    },
   };
   const events = lines.map(([action, ...params]) => ({ action, params }));
   return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');

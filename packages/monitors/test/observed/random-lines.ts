@@ -70,6 +70,7 @@ interface RaftServer {
   readonly vote: string;
   readonly log: Entry[];
   readonly voters: TlaSet;
+  readonly truncated: TlaSet;
   readonly slot: number;
   readonly durable: number;
 }
@@ -129,9 +130,9 @@ function replicationLine(server: RaftServer, leader: RaftLeader, first: number, 
 }
 
 function membershipLine(
-  { name, log, voters: current }: RaftServer,
+  { name, log, voters: current, truncated }: RaftServer,
   leader: RaftServer,
-  { servers, firstIndex }: Cluster,
+  { servers, voters: initial, firstIndex }: Cluster,
   random: Random,
 ): Line {
   const voters = current.elements as string[];
@@ -143,13 +144,25 @@ function membershipLine(
     [1, () => ['Configure', name, last + 1, [name], []]],
     [2, () => ['Configure', leader.name, firstIndex + leader.slot, toggled(leaderVoters, name), []]],
     [3, () => ['Configure', name, firstIndex + leader.slot - 1, leaderVoters, []]],
+    [1, () => ['Configure', name, firstIndex - 1, [...initial], []]],
+    [
+      2,
+      () => [
+        'Configure',
+        name,
+        last - random(2),
+        pick(random, [voters, ...truncated.elements.map((set) => (set as TlaSet).elements as string[])]),
+        [],
+      ],
+    ],
   ]);
 }
 
 export const raftLines: LineGenerator = {
   overview: `Overview == [
   servers |-> {[name |-> s, term |-> currentTerm[s], vote |-> votedFor[s], log |-> log[s],
-                voters |-> UNION ConfigOf(s).sets, slot |-> ConfigOf(s).slot, durable |-> Len(disk[s])] : s \\in Server},
+                voters |-> UNION ConfigOf(s).sets, truncated |-> UNION configs[s].truncated,
+                slot |-> ConfigOf(s).slot, durable |-> Len(disk[s])] : s \\in Server},
   leaders |-> {[name |-> leader[t], term |-> t, log |-> led[t]] : t \\in DOMAIN leader}]`,
   propose(overview, cluster, random) {
     const servers = records(overview, 'servers');
@@ -164,7 +177,7 @@ export const raftLines: LineGenerator = {
     return weighted(random, [
       [12, () => replicationLine(server, leader, cluster.firstIndex, random)],
       [1, () => ['Restart', name, term, vote, cluster.firstIndex + pick(random, [log.length, durable]) - 1]],
-      [2, () => membershipLine(server, leading, cluster, random)],
+      [3, () => membershipLine(server, leading, cluster, random)],
     ]);
   },
 };

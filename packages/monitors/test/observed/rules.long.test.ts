@@ -10,7 +10,13 @@ import { root } from '../root.js';
 import { type CompiledModule, compileModule, type Line } from './module.js';
 import { validateTexts } from './validator.js';
 
-const cluster = { servers: ['s1', 's2', 's3', 's4'], voters: ['s1', 's2', 's3'], firstIndex: 1, quorums: [] };
+const cluster = {
+  servers: ['s1', 's2', 's3', 's4'],
+  voters: ['s1', 's2', 's3'],
+  firstIndex: 1,
+  quorums: [],
+  adoptsOnAppend: true,
+};
 
 // Compiling a mutant per rule is slow. Instead, rule k is off once there is a digest at index 100 + k.
 const isOff = (k: number): string => `${100 + k} \\in DOMAIN machine.digests`;

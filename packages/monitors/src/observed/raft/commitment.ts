@@ -168,7 +168,7 @@ export function snapshot(state: RaftState, server: Server, entry: NamedEntry): V
   else {
     state.situations.note('an installed snapshot');
     state.situations.note('a snapshot over conflicting entries', !isPrefix(server.log, log));
-    dropConfigsAfter(server, log.length);
+    dropConfigsAfter(server, log.length, entry.place);
   }
   const after = (old: Log): Log => (isPrefix(log, old) ? old : log);
   settle(server, log);

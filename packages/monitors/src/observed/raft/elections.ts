@@ -16,6 +16,7 @@ import {
   type RaftState,
   type Server,
 } from './state.js';
+import { outdatedVoters } from './voters.js';
 
 /** A server's term and vote, and the line that saves them. */
 export interface HardState {
@@ -55,7 +56,9 @@ export function saveVote(state: RaftState, server: Server, next: HardState): Vio
       ballots: [...(known?.ballots ?? []), { voter: server.name, log, place }],
       campaign: known?.campaign ?? (vote === server.name ? campaignOf(server, term, place) : undefined),
     };
-    const violation = count(state, vote, candidate, next);
+    const isNew = known?.campaign !== candidate.campaign;
+    const violation =
+      (isNew ? outdatedCandidate(state, server, term) : undefined) ?? count(state, vote, candidate, next);
     if (violation !== undefined) return violation;
     const rivals = candidatesOf(state, term).set(vote, candidate);
     state.situations.note('several candidates in a term', known === undefined && rivals.size === 2);
@@ -68,6 +71,14 @@ export function saveVote(state: RaftState, server: Server, next: HardState): Vio
 
 function candidatesOf({ candidates }: RaftState, term: number): Map<string, Candidate> {
   return candidates.getOrInsertComputed(term, () => new Map<string, Candidate>());
+}
+
+/** A candidate has adopted the configurations in its snapshot, and perhaps those in its log. One that has lost does no harm. */
+function outdatedCandidate(state: RaftState, server: Server, term: number): Violation | undefined {
+  if (state.leaders.has(term)) return undefined;
+  const { length } = before(server.log, term);
+  const slot = state.adoptsOnAppend ? length : Math.min(server.snapshot, length);
+  return outdatedVoters(state, server, slot, `campaigns in term ${term}`);
 }
 
 function campaignOf({ log, configs }: Server, term: number, place: Place): Campaign {
@@ -96,7 +107,8 @@ export function electAlone(
   place: Place,
 ): Violation | undefined {
   const campaign = campaignOf(server, term, place);
-  const violation = elect(state, server.name, campaign, term, place);
+  const violation =
+    outdatedCandidate(state, server, term) ?? elect(state, server.name, campaign, term, place);
   if (violation !== undefined) return violation;
   const candidates = candidatesOf(state, term);
   candidates.set(server.name, { ballots: candidates.get(server.name)?.ballots ?? [], campaign });

@@ -1,18 +1,19 @@
 // The membership rules of ObservedRaft.tla.
 
 import { deferral, type Explanation, type Violation } from '../monitor.js';
-import { isCommitted } from './commitment.js';
-import { lastTerm, leaderLog, prefix } from './logs.js';
+import { commits, isCommitted } from './commitment.js';
+import { emptyLog, lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
   type Configuration,
   configurationText,
-  dropConfigsAfter,
+  election,
   type Leader,
   type RaftState,
   type Server,
   seenTerm,
 } from './state.js';
+import { adopt, hasSameVoters, hasVotersOf } from './voters.js';
 
 /**
  * The server adopts a configuration. For a candidate, the effect depends on the lines of other servers: on whether it has
@@ -28,6 +29,8 @@ export function configure(
   const term = seenTerm(server);
   const campaign = state.candidates.get(term)?.get(server.name)?.campaign;
   deferred?.delete(server);
+  const record = adopt(state, server, config, force);
+  if (typeof record !== 'function') return record;
   if (campaign !== undefined && config.slot > campaign.now.slot && !hasSameVoters(config, campaign.now)) {
     const leader = state.leadership(server);
     const hasSurelyWon = lastTerm(server.log) === term;
@@ -48,17 +51,13 @@ export function configure(
     campaign.earlier.push({ config: campaign.now, until });
     campaign.now = config;
     state.situations.note('a membership change', leader !== undefined);
+    state.situations.note(
+      'a membership change by a later leader',
+      leader !== undefined && campaign.log.length > 0 && config.slot > campaign.log.length,
+    );
   }
-  dropConfigsAfter(server, Math.max(0, config.slot - 1));
-  if (config.slot > 0) server.configs.push(config);
+  record();
   return undefined;
-}
-
-function hasSameVoters(a: Configuration, b: Configuration): boolean {
-  const [first, second] = [a, b].map(({ sets }) =>
-    [...new Set(sets.map((voters) => JSON.stringify(voters)))].toSorted().join(),
-  );
-  return first === second;
 }
 
 function majoritiesIntersect(a: readonly string[], b: readonly string[]): boolean {
@@ -81,9 +80,17 @@ function unsafeChange(
       : pending('ConfigurationsOverlap', leader.branch.term, explain);
   }
   const log = leaderLog(leader.branch);
-  if (old.slot <= log.length && isCommitted(state, prefix(log, old.slot))) return undefined;
-  return pending('OneChangeAtATime', leader.branch.term, () => ({
-    message: `${change} before entry ${state.index(old.slot)} is committed`,
-    evidence,
+  if (old.slot > log.length || !isCommitted(state, prefix(log, old.slot))) {
+    return pending('OneChangeAtATime', leader.branch.term, () => ({
+      message: `${change} before entry ${state.index(old.slot)} is committed`,
+      evidence,
+    }));
+  }
+  const isInherited = config.slot <= leader.branch.base.length;
+  const isJoint = hasVotersOf(old, config) || hasVotersOf(config, old);
+  if (isInherited || isJoint || commits(state, leader, emptyLog)) return undefined;
+  return pending('CommitsBeforeChange', leader.branch.term, () => ({
+    message: `${change} before any entry of its term ${leader.branch.term} is committed`,
+    evidence: [...evidence, election(leader)],
   }));
 }

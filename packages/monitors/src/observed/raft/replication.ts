@@ -19,6 +19,7 @@ import {
   type Server,
   seenTerm,
 } from './state.js';
+import { outdatedVoters } from './voters.js';
 
 /** An entry that a write adds to a server's log. */
 interface Addition {
@@ -67,10 +68,15 @@ export function overwrite(
   if (added.length === 0 && log.length < server.snapshot) log = prefix(server.log, server.snapshot);
   const kept = log.length - added.length;
   const violation =
-    (added.length > 0 ? staleLeader(state, server, log) : undefined) ?? removal(state, server, kept);
+    (added.length > 0 ? staleLeader(state, server, log) : undefined) ??
+    removal(state, server, kept) ??
+    (added.length > 0 && state.adoptsOnAppend
+      ? outdatedVoters(state, server, Math.min(server.reached, kept), 'stores an entry')
+      : undefined);
   if (violation !== undefined) return violation;
   state.situations.note('a truncation', kept < server.log.length);
-  if (kept < server.log.length) dropConfigsAfter(server, kept);
+  state.situations.note('a truncated membership change', kept < Math.min(server.log.length, server.reached));
+  if (kept < server.log.length) dropConfigsAfter(server, kept, place);
   for (const { leader, slot, digest } of added) {
     const { branch } = leader;
     if (slot > branch.length) {

@@ -46,7 +46,8 @@ export function restart(state: RaftState, server: Server, read: Recovery): Viola
   if (read.lastTerm === undefined) state.guess ??= ambiguity(state, server, read, recovered);
   server.queued = [];
   save(server, recovered, recovered, read.place);
-  dropConfigsAfter(server, kept);
+  dropConfigsAfter(server, kept, read.place);
+  situations.note('a restart after a membership change', server.reached > 0);
   return undefined;
 }
 

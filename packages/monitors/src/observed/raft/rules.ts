@@ -5,6 +5,11 @@ export const raftRules = {
   TermNeverDecreases: "a server's term only increases (Raft paper, Figure 2)",
   OneVotePerTerm: 'a server votes for at most one candidate in a term (Raft paper, section 5.2)',
   PersistentState: 'term, vote and log survive a restart (Raft paper, Figure 2)',
+  RevertsOnTruncation:
+    'a server that removes a configuration entry returns to the previous voters (Ongaro, dissertation, 4.1)',
+  VotersAgree: 'the log up to an entry determines the voters (Raft paper, section 6)',
+  KeepsConfiguration:
+    'a server uses the latest configuration in its snapshot or log (Raft paper, sections 6 and 7)',
   ElectionRestriction:
     "a candidate's log is at least as up to date as its voter's (Raft paper, section 5.4.1)",
   ElectionSafety: 'a term has at most one leader (Raft paper, Figure 3)',
@@ -20,6 +25,8 @@ export const raftRules = {
     'a server accepts no entries from the leader of an earlier term (Raft paper, section 5.1)',
   LeaderHasMajority: 'a leader needs the votes of a majority (Raft paper, section 5.2)',
   OneChangeAtATime: 'a configuration is committed before the next change starts (Raft paper, section 6)',
+  CommitsBeforeChange:
+    'a leader commits an entry of its term before it adds or removes a voter (Ongaro, "bug in single-server membership changes", 2015)',
   EntryExists: 'a server commits only entries that it has received (Raft paper, Figure 2)',
   CommitRule:
     "an entry is committed when a majority has it, or a later one, of the leader's own term (Raft paper, section 5.4.2)",

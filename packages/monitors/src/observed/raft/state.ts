@@ -31,6 +31,17 @@ export interface Server {
   snapshot: number;
   /** In ascending order of slots, starting with the initial configuration. */
   readonly configs: Configuration[];
+  configPlace?: Place | undefined;
+  /** The last entry of its log whose configuration it has adopted, even if it has gone back to an earlier one. */
+  reached: number;
+  /** The configurations of the entries that it has removed since its last Configure line, with the line that removed each. */
+  truncated: readonly (readonly [Configuration, Place])[];
+}
+
+/** The first Configure line for an entry. */
+export interface Report extends Configuration {
+  readonly term: number;
+  readonly server: string;
 }
 
 /** Consecutive slots with entries of one leader. */
@@ -79,8 +90,23 @@ export function seenTerm({ currentTerm, log }: Server): number {
   return Math.max(currentTerm, lastTerm(log));
 }
 
-export function dropConfigsAfter({ configs }: Server, slot: number): void {
-  while ((configs.at(-1) as Configuration).slot > slot) configs.pop();
+/** The server removes the entries after a slot. */
+export function dropConfigsAfter(server: Server, slot: number, place: Place): void {
+  const { configs } = server;
+  const gone = configs.splice(configs.findLastIndex((config) => config.slot <= slot) + 1);
+  server.truncated = [...server.truncated, ...gone.map((config) => [config, place] as const)];
+  server.reached = Math.min(server.reached, slot);
+}
+
+/** In a sorted list, the number of items whose key is below a bound. */
+export function countBelow<T>(items: readonly T[], keyOf: (item: T) => number, bound: number): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (keyOf(items[middle] as T) < bound) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 export class RaftState {
@@ -95,18 +121,22 @@ export class RaftState {
   readonly skipped: Map<number, { readonly index: number; readonly place: Place }> = new Map();
   /** Only in a lenient check: the servers whose next line is a deferred Configure. */
   readonly deferred: Set<Server> | undefined;
+  /** In ascending order of slots. */
+  readonly reports: Report[] = [];
+  readonly initial: Configuration;
+  readonly adoptsOnAppend: boolean;
   readonly entries: EntryTable;
   readonly firstIndex: number;
   readonly situations: Situations;
   readonly #quorums: readonly QuorumSizes[];
-  readonly #initial: Configuration;
   readonly #servers = new Map<string, Server>();
   /** In ascending order of terms. */
   readonly #leaderList: Leader[] = [];
 
   constructor({ constants, table, situations, leniency }: MonitorContext) {
     this.deferred = leniency && new Set();
-    this.#initial = { slot: 0, sets: [constants.voters] };
+    this.initial = { slot: 0, sets: [constants.voters] };
+    this.adoptsOnAppend = constants.adoptsOnAppend === true;
     this.firstIndex = constants.firstIndex;
     this.entries = table;
     this.situations = situations;
@@ -127,7 +157,9 @@ export class RaftState {
       queued: [],
       buffered: [],
       snapshot: 0,
-      configs: [this.#initial],
+      configs: [this.initial],
+      reached: 0,
+      truncated: [],
     }));
   }
 
@@ -186,13 +218,7 @@ export class RaftState {
   }
 
   #position(term: number): number {
-    let [low, high] = [0, this.#leaderList.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#leaderList[middle] as Leader).branch.term < term) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countBelow(this.#leaderList, ({ branch }) => branch.term, term);
   }
 }
 
