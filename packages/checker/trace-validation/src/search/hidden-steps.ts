@@ -72,6 +72,8 @@ function mayPrecede(own: readonly Access[], isLoss: boolean, later: readonly Acc
   return someOverlap(own, later, (a, b) => mayEnable(b, a) || mayFalsify(a, b) || conflict(a, b));
 }
 
+const partOf = (whole: TlaValue, key: TlaValue): TlaValue => at(whole as TlaMapping, key);
+
 /** The keys of the one entry in which two values differ. */
 function changedKeys(before: TlaValue, after: TlaValue, depth: number): readonly TlaValue[] {
   if (depth === 0) return [];
@@ -80,7 +82,6 @@ function changedKeys(before: TlaValue, after: TlaValue, depth: number): readonly
   ) as [TlaSet, TlaSet];
   if (a.size !== b.size) return (a.size > b.size ? difference(a, b) : difference(b, a)).elements;
   if (before instanceof TlaSet) return [];
-  const partOf = (whole: TlaValue, key: TlaValue): TlaValue => at(whole as TlaMapping, key);
   const key = a.elements.find((one) => !equal(partOf(before, one), partOf(after, one)));
   return key === undefined ? [] : [key, ...changedKeys(partOf(before, key), partOf(after, key), depth - 1)];
 }

@@ -141,8 +141,8 @@ export class Matcher {
 
   /** The error for too many states, with the hidden action that has taken the most steps. */
   limitError(states: number, isMemory = false): InputError {
-    const [[{ action } = anyStep] = []] = [...this.#counts].toSorted(([, a], [, b]) => b - a);
-    return hiddenLimitError(states, action, isMemory);
+    const busiest = [...this.#counts].toSorted(([, a], [, b]) => b - a).at(0);
+    return hiddenLimitError(states, busiest?.[0].action, isMemory);
   }
 
   /** The successors of a state by one hidden step that an event needs. */

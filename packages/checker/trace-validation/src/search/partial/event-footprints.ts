@@ -1,8 +1,8 @@
 import type { Access, Footprint } from '@synod/compiler/internal';
 import { renewalOf } from '@synod/state-space/core/internal';
+import type { StateSpace, StepQuery } from '@synod/state-space/internal';
 import { mayBeEqual } from '@synod/tla/internal';
 import { type EventKind, mayStutter } from '../bind.js';
-import type { Matcher } from '../matcher.js';
 
 /** How an access of one event bears on an access of another, if they are to the same part of the state. */
 export type Relation = (own: Access, other: Access) => boolean;
@@ -38,7 +38,7 @@ const noStep: Footprint = { accesses: [], isDeterministic: true, isRefuted: () =
  * @param select the accesses of a step that matter to the caller
  */
 export function eventFootprints(
-  { space, hidden }: Matcher,
+  { space, hidden }: { readonly space: StateSpace; readonly hidden: readonly StepQuery[] },
   checks?: readonly string[],
   select: (step: Footprint) => readonly Access[] = ({ accesses }) => accesses,
 ): ((kind: EventKind) => Footprint) | undefined {
