@@ -38,7 +38,8 @@ type TracedStorage struct {
 // WriteHeader starts a trace. Set shared if all servers write to this one trace.
 func WriteHeader(trace io.Writer, shared bool) error {
 	// BootstrapCluster writes entry 1, which has the initial voters, without an election.
-	header := map[string]any{"trace": 1, "spec": "ObservedRaft", "constants": map[string]any{"FirstIndex": 2}}
+	constants := map[string]any{"FirstIndex": 2, "AdoptsOnAppend": true}
+	header := map[string]any{"trace": 1, "spec": "ObservedRaft", "constants": constants}
 	if shared {
 		header["order"] = "total"
 	}

@@ -39,7 +39,7 @@ public final class TracedStore implements RaftStore {
     /** Starts a trace that all servers share. With four or more voters, MicroRaft commits on half of an even number. */
     public static void writeHeader(PrintStream trace, Collection<RaftEndpoint> voters) {
         trace.printf("""
-                {"trace":1,"spec":"ObservedRaft","order":"total","constants":{"Voters":%s,"Quorums":[\
+                {"trace":1,"spec":"ObservedRaft","order":"total","constants":{"Voters":%s,"AdoptsOnAppend":true,"Quorums":[\
                 {"voters":4,"election":3,"commit":2},{"voters":6,"election":4,"commit":3}]}}
                 """, names(voters));
     }
