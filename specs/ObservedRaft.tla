@@ -73,8 +73,8 @@ Init == /\ currentTerm = [s \in Server |-> 0]
         /\ configs = [s \in Server |-> [
               held |-> {Configuration(0, Voters, {})},  \* the last is in force
               reached |-> 0,     \* the last entry of its log that it has adopted
-              truncated |-> {},  \* the voters of removed entries, until a Configure
-              reported |-> {}]]  \* all that it has adopted, with the entry's term
+              truncated |-> {},  \* those of removed entries, until a Configure
+              reported |-> {}]]  \* those that it was first to report, with terms
         /\ votes = {} /\ campaign = <<>> /\ counted = <<>>
         /\ leader = <<>> /\ led = <<>> /\ acked = <<>>
         /\ committed = <<>> /\ commitTerm = 0
@@ -92,16 +92,22 @@ LastCommitted == Origin + Len(committed)
 ConfigsUpTo(s, n) ==
    LET gone == {c \in configs[s].held : c.slot > n}
    IN [configs EXCEPT ![s].held = @ \ gone, ![s].reached = Min(@, n),
-                      ![s].truncated = @ \cup {c.sets : c \in gone}]
+                      ![s].truncated = @ \cup gone]
 
-(* The last configuration that any server has reported for the first n     *)
+(* The configurations that any server has reported for the first n         *)
 (* entries of the log l, if the entries after l are of term t.             *)
 TermAt(l, t, n) == IF n <= Len(l) THEN l[n][1] ELSE t
-Reported(l, t, n) ==
-   Last({[slot |-> r.slot, sets |-> r.sets] :
-            r \in {r \in UNION {configs[s].reported : s \in Server} :
-                      r.slot <= n /\ r.term = TermAt(l, t, r.slot)}}
-        \cup {Configuration(0, Voters, {})})
+Reports(l, t, n) ==
+   {[slot |-> r.slot, sets |-> r.sets] :
+       r \in {r \in UNION {configs[s].reported : s \in Server} :
+                 r.slot <= n /\ r.term = TermAt(l, t, r.slot)}}
+   \cup {Configuration(0, Voters, {})}
+Reported(l, t, n) == Last(Reports(l, t, n))
+
+(* 6: the log determines the voters. An entry has those that another line  *)
+(* has reported for it, and a snapshot adds no configuration.              *)
+VotersAgree(s, new, known) ==
+   known.slot = new.slot \/ new.slot <= snapshot[s] => new.sets = known.sets
 
 (* 6: the first n entries in the log of s have no later configuration than *)
 (* the one that it uses.                                                   *)
@@ -136,8 +142,9 @@ ElectionSafety(c, t) == HasLeader(t) => leader[t] = c
 (* Figure 3: a leader has the entries committed in earlier terms.          *)
 LeaderCompleteness(l, entries) == IsPrefix(entries, l)
 
-Elect(c, t, l) ==
+Elect(c, t, l, config) ==
    /\ ElectionSafety(c, t)
+   /\ config.slot \in DOMAIN l => VotersAgree(c, config, Reported(l, -1, config.slot))
    /\ t > commitTerm => LeaderCompleteness(l, committed)
    /\ leader' = (t :> c) @@ leader
 
@@ -158,7 +165,7 @@ Count(c, t) ==
                /\ ~ (HasLeader(t) /\ leader[t] = c)
    IN /\ ElectionRestriction(c, t, run.log, ballots)
       /\ IF ~ wins THEN UNCHANGED <<leader, led>>
-         ELSE Elect(c, t, run.log) /\ led' = (t :> run.log) @@ led
+         ELSE Elect(c, t, run.log, run.config) /\ led' = (t :> run.log) @@ led
 
 SaveVote(s, c, t) ==
    /\ currentTerm' = [currentTerm EXCEPT ![s] = t]
@@ -295,7 +302,7 @@ Replace(s, l, d) ==
 (* A sole voter extends its log to l. The entries stand in for its vote.   *)
 StoreAlone(s, l) ==
    /\ Campaign(s, LastTerm(l), log[s])
-   /\ Elect(s, LastTerm(l), log[s])
+   /\ Elect(s, LastTerm(l), log[s], ConfigOf(s))
    /\ led' = (LastTerm(l) :> l) @@ led
    /\ Save(s, l, l, (Len(log[s]) + 1)..Len(l), 0)
    /\ UNCHANGED <<currentTerm, votedFor, votes, configs, committed, commitTerm,
@@ -438,19 +445,16 @@ CommitsBeforeChange(t, old, new) ==
    \/ old.sets \subseteq new.sets \/ new.sets \subseteq old.sets
    \/ \E n \in DOMAIN led[t] : led[t][n][1] = t /\ Replicated(t, n)
 
-(* 6: the log determines the voters. An entry has those that another line  *)
-(* has reported for it, and a snapshot adds no configuration.              *)
-VotersAgree(s, new, known) ==
-   known.slot = new.slot \/ new.slot <= snapshot[s] => new.sets = known.sets
-
-(* 6: the voters of a removed entry return only with an entry that has     *)
-(* them.                                                                   *)
+(* 6: a server does not keep the voters of an entry that it has removed.   *)
+(* A later entry may repeat the change.                                    *)
 RevertsOnTruncation(s, new, known) ==
-   new.sets \in configs[s].truncated => new.sets = known.sets
+   \A c \in configs[s].truncated :
+      c.sets = new.sets /\ c.slot >= new.slot => new.sets = known.sets
 
 (* A new server may be started with the voters that it will have, and      *)
 (* report them while it catches up with the entry that adds it.            *)
-Joins(s, new, known) == s \in (UNION new.sets) \ (Voters \cup UNION known.sets)
+Joins(s, new, reports) ==
+   s \in UNION new.sets /\ \A c \in reports : s \notin UNION c.sets
 
 (* Server s holds the configuration `new`. If its log does not reach that  *)
 (* far yet, the entry is of its own campaign, or else the latest leader's. *)
@@ -458,21 +462,23 @@ Adopt(s, new) ==
    LET n == new.slot
        stands == /\ <<s, SeenTerm(s)>> \in DOMAIN campaign
                  /\ counted[<<s, SeenTerm(s)>>].now.slot <= ConfigOf(s).slot
-       t == IF stands THEN SeenTerm(s)
-            ELSE CHOOSE u \in DOMAIN led \cup {-1} : \A v \in DOMAIN led : v <= u
+       latest == CHOOSE u \in DOMAIN led \cup {-1} : \A v \in DOMAIN led : v <= u
+       t == IF stands THEN SeenTerm(s) ELSE latest
        isCertain == n > 0 /\ (n <= Len(log[s]) \/ stands)
        l == IF isCertain \/ t = -1 THEN log[s] ELSE led[t]
        known == Reported(l, t, n)
-       counts == isCertain /\ ~ Joins(s, new, known)
+       counts == isCertain /\ ~ Joins(s, new, Reports(l, t, n))
+       \* The line may be for an entry that is about to replace this one.
+       isDoomed == latest > TermAt(l, t, n) /\ ~ IsPrefix(Prefix(l, n), led[latest])
        report == [slot |-> n, term |-> TermAt(l, t, n), sets |-> new.sets]
    IN /\ n > 0 /\ ~ (Leads(s) /\ TermAt(l, t, n) = SeenTerm(s)) =>
             RevertsOnTruncation(s, new, known)
-      /\ counts => VotersAgree(s, new, known)
+      /\ counts /\ ~ isDoomed => VotersAgree(s, new, known)
       /\ configs' = [configs EXCEPT ![s] = [
             held |-> {c \in @.held : c.slot < Max(1, n)} \cup IF n > 0 THEN {new} ELSE {},
             reached |-> Max(@.reached, n),
             truncated |-> {},
-            reported |-> @.reported \cup IF counts THEN {report} ELSE {}]]
+            reported |-> @.reported \cup IF counts /\ known.slot < n THEN {report} ELSE {}]]
 
 (* The server adopts the configuration of the entry at `index`.            *)
 Configure(server, index, voters, outgoing) ==

@@ -35,7 +35,7 @@ export const loggingHints: { readonly [rule: string]: string } = {
   RevertsOnTruncation:
     'Configure is logged before the library has reverted; a leader logs Configure after it has sent the entry',
   KeepsConfiguration:
-    'a Configure line is missing after a Restart or an installed Snapshot; AdoptsOnAppend is set, but the library adopts on apply',
+    'a Configure line is missing after a Restart or an installed Snapshot, or precedes the write that replaces its entry; AdoptsOnAppend is set, but the library adopts on apply',
   EntryExists: `${buffered}; Commit is logged before the entries or the snapshot that it covers`,
   CommitRule: `${lateWrite}; a Flush line is missing; ${survived}; ${voters}; ${quorums}`,
   Agreement: `${command}; an index is relative to a compacted log; ${clusters}`,

@@ -35,6 +35,21 @@ it.each<[string, string, string, object?]>([
     `${added}; Store e 1 1 x; Store e 2 1 y; ${adopts('e', 2, 'abcde')}`,
     'conforms',
   ],
+  [
+    'one that wins with them',
+    `${added}; Store e 1 1 x; Store e 2 1 y; ${adopts('e', 2, 'e')}; Vote e e 2`,
+    'VotersAgree',
+  ],
+  [
+    'a former voter that counts itself',
+    `${added}; Store a 3 1 z; ${adopts('a', 3, 'abc')}; Store d 3 1 z; Store b 3 1 z; Commit a 3; ${adopts('d', 3, 'abcd')}`,
+    'VotersAgree',
+  ],
+  [
+    'a line that precedes the write of its entry',
+    `${proposed}; ${elected}; Store b 2 2 y; ${adopts('b', 2, 'bc', 'abc')}; ${adopts('a', 2, 'bc', 'abc')}; Store a 2 2 y`,
+    'conforms',
+  ],
   ['old voters in a snapshot', `${compacted}; ${adopts('c', 3, 'abc')}`, 'VotersAgree'],
   ['the new ones', `${compacted}; ${adopts('c', 3, 'abcd')}; Vote c c 2`, 'conforms'],
   ['the new ones with their entry', `${compacted}; ${adopts('c', 2, 'abcd')}; Vote c c 2`, 'conforms'],
@@ -60,7 +75,7 @@ it.each<[string, string, string, object?]>([
   ],
   [
     'a truncated change that is proposed again',
-    `${proposed}; ${elected}; Store b 2 2 x; Store a 2 2 x; Store b 3 2 y; ${adopts('b', 3, 'abcd')}; Store a 3 2 y; ${adopts('a', 3, 'abcd')}`,
+    `${proposed}; ${elected}; Store b 2 2 x; Store a 2 2 x; Store b 3 2 y; Store a 3 2 y; ${adopts('a', 3, 'abcd')}; ${adopts('b', 3, 'abcd')}`,
     'conforms',
   ],
   ['a campaign after a restart that forgets', `${forgotten}; Vote b b 2`, 'KeepsConfiguration', onAppend],

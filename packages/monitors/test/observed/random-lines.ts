@@ -161,7 +161,7 @@ function membershipLine(
 export const raftLines: LineGenerator = {
   overview: `Overview == [
   servers |-> {[name |-> s, term |-> currentTerm[s], vote |-> votedFor[s], log |-> log[s],
-                voters |-> UNION ConfigOf(s).sets, truncated |-> UNION configs[s].truncated,
+                voters |-> UNION ConfigOf(s).sets, truncated |-> UNION {c.sets : c \\in configs[s].truncated},
                 slot |-> ConfigOf(s).slot, durable |-> Len(disk[s])] : s \\in Server},
   leaders |-> {[name |-> leader[t], term |-> t, log |-> led[t]] : t \\in DOMAIN leader}]`,
   propose(overview, cluster, random) {

@@ -16,7 +16,7 @@ import {
   type RaftState,
   type Server,
 } from './state.js';
-import { outdatedVoters } from './voters.js';
+import { outdatedVoters, wrongElectorate } from './voters.js';
 
 /** A server's term and vote, and the line that saves them. */
 export interface HardState {
@@ -141,6 +141,8 @@ function elect(
   place: Place,
 ): Violation | undefined {
   const { committed, committedPlace } = state;
+  const wrong = wrongElectorate(state, name, campaign, term);
+  if (wrong !== undefined) return wrong;
   if (term > state.commitTerm && !isPrefix(committed, campaign.log)) {
     return violated('LeaderCompleteness', () => ({
       message: `${name} wins term ${term} without ${state.entryText(committed)}, which is committed`,

@@ -2,9 +2,10 @@
 // entry holds, so each is compared with those of all servers.
 
 import { deferral, type Explanation, type Violation } from '../monitor.js';
-import { type Log, lastTerm, leaderLog, prefix } from './logs.js';
-import { pending, violated } from './rules.js';
+import { isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
+import { pending } from './rules.js';
 import {
+  type Campaign,
   type Configuration,
   configurationText,
   countBelow,
@@ -46,6 +47,31 @@ function source(state: RaftState, known: Configuration | Report): Explanation['e
   return 'server' in known ? [adoption(state, known.server, known)] : [];
 }
 
+const claim = (state: RaftState, name: string, config: Configuration): string =>
+  `${name} counts ${configurationText(config)} at entry ${state.index(config.slot)}`;
+
+function disagreement(state: RaftState, term: number, text: string, known: Configuration): Violation {
+  return pending('VotersAgree', term, () => ({
+    message: `${text}, but the voters there are ${configurationText(known)}`,
+    evidence: source(state, known),
+  }));
+}
+
+/** A candidate wins only with the voters of its log, even if its Configure line was excused. */
+export function wrongElectorate(
+  state: RaftState,
+  name: string,
+  { log, config }: Campaign,
+  term: number,
+): Violation | undefined {
+  const { slot } = config;
+  if (slot === 0 || slot > log.length) return undefined;
+  const known = reported(state, log, -1, slot);
+  if (hasSameVoters(config, known) || (known.slot < slot && slot > state.server(name).snapshot))
+    return undefined;
+  return disagreement(state, term, `${claim(state, name, config)}, and wins term ${term} with them`, known);
+}
+
 /** Checks a Configure line against the others, and returns the function that records it. */
 export function adopt(
   state: RaftState,
@@ -67,15 +93,18 @@ export function adopt(
   const known = reported(state, log, later, slot);
   // A new server may be started with the voters that it will have, and report them until it has caught up.
   const isVoter = ({ sets }: Configuration): boolean => sets.some((voters) => voters.includes(name));
-  const counts = isCertain && (!isVoter(config) || isVoter(known) || isVoter(state.initial));
+  const wasVoter = (report: Report): boolean =>
+    report.slot <= slot && isVoter(report) && report.term === termAt(log, later, report.slot);
+  const counts =
+    isCertain && (!isVoter(config) || [known, state.initial].some(isVoter) || state.reports.some(wasVoter));
   const isInSnapshot = counts && slot <= server.snapshot;
   const isRepeated = counts && known.slot === slot;
   if (slot > 0 && !hasSameVoters(config, known)) {
-    const claim = `${name} counts ${configurationText(config)} at entry ${state.index(slot)}`;
-    const [removed, place] = server.truncated.find(([old]) => hasSameVoters(old, config)) ?? [];
+    const [removed, place] =
+      server.truncated.find(([old]) => old.slot >= slot && hasSameVoters(old, config)) ?? [];
     if (removed !== undefined && state.leadership(server)?.branch.term !== term) {
       return pending('RevertsOnTruncation', seenTerm(server), () => ({
-        message: `${claim}, but it has removed the entry with those voters, and its log has ${configurationText(known)}`,
+        message: `${claim(state, name, config)}, but it has removed the entry with those voters, and its log has ${configurationText(known)}`,
         evidence: [
           ...source(state, known),
           adoption(state, name, removed),
@@ -83,12 +112,11 @@ export function adopt(
         ],
       }));
     }
-    const explain = (): Explanation => ({
-      message: `${claim}, but the voters there are ${configurationText(known)}`,
-      evidence: source(state, known),
-    });
-    if (isRepeated) return violated('VotersAgree', explain);
-    if (isInSnapshot) return pending('VotersAgree', term, explain);
+    // The line may be for an entry that is about to replace this one.
+    const isDoomed =
+      latest !== undefined && latest.term > term && !isPrefix(prefix(log, slot), leaderLog(latest));
+    if ((isRepeated || isInSnapshot) && !isDoomed)
+      return disagreement(state, term, claim(state, name, config), known);
   }
   // The creator of the snapshot has reported each change in it, so its lines must come first.
   if (isInSnapshot && !force) return deferral;
