@@ -36,11 +36,6 @@ it.each<[string, string, string, object?]>([
     'conforms',
   ],
   [
-    'one that wins with them',
-    `${added}; Store e 1 1 x; Store e 2 1 y; ${adopts('e', 2, 'e')}; Vote e e 2`,
-    'VotersAgree',
-  ],
-  [
     'a former voter that counts itself',
     `${added}; Store a 3 1 z; ${adopts('a', 3, 'abc')}; Store d 3 1 z; Store b 3 1 z; Commit a 3; ${adopts('d', 3, 'abcd')}`,
     'VotersAgree',
@@ -96,6 +91,11 @@ it.each<[string, string, string, object?]>([
   const files = Map.groupBy(eventsOf(script), ({ params }) => params[0]).values();
   const texts = Array.from(files, (events) => fileOf(header, events));
   expect(outcomeOf(await validateTexts(header.spec, texts))).toBe(outcome);
+});
+
+it('a new server may not win with the voters that it was started with', async () => {
+  const script = `${start}; ${added}; Store e 1 1 x; Store e 2 1 y; ${adopts('e', 2, 'e')}; Vote e e 2`;
+  expect(outcomeOf(await validateScript(script))).toBe('VotersAgree');
 });
 
 it('counts the situations that the rules need', async () => {

@@ -141,7 +141,7 @@ function membershipLine(
   return weighted(random, [
     [2, () => ['Configure', name, last, toggled(voters, pick(random, servers)), []]],
     [1, () => ['Configure', name, last, subset(random, servers), voters]],
-    [1, () => ['Configure', name, last + 1, [name], []]],
+    [2, () => ['Configure', name, last + 1, [name], []]],
     [2, () => ['Configure', leader.name, firstIndex + leader.slot, toggled(leaderVoters, name), []]],
     [3, () => ['Configure', name, firstIndex + leader.slot - 1, leaderVoters, []]],
     [1, () => ['Configure', name, firstIndex - 1, [...initial], []]],
