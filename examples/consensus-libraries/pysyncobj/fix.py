@@ -32,6 +32,10 @@ FIXES = {
     "ignore the commit index of a message that has not matched the log": [
         ("if leaderCommitIndex > self.__raftCommitIndex:", "if 'prevLogIdx' in message and leaderCommitIndex > self.__raftCommitIndex:"),
     ],
+    # After a restart, the library would have to adopt the changes in its journal instead.
+    "adopt a change of members only on append": [
+        ("#  This is required only after node restarts", "if commandType == _COMMAND_TYPE.MEMBERSHIP:", "    return", "#"),
+    ],
 }
 
 

@@ -15,12 +15,12 @@ const example = `{"trace":1,"spec":"ObservedRaft","order":"total","constants":{"
 {"action":"Vote","params":{"server":"s2","candidate":"s2","term":2}}
 {"action":"Vote","params":{"server":"s3","candidate":"s2","term":2}}
 {"action":"StoreBatch","params":{"server":"s2","index":2,"entries":[[2,"y=1"],[2,"remove s3"]]},"meta":"several entries are saved in one write"}
-{"action":"Configure","params":{"server":"s2","index":3,"voters":["s1","s2"],"outgoing":[]},"meta":"the server adopts a configuration"}
 {"action":"Restart","params":{"server":"s1","term":1,"vote":"s1","index":2},"meta":"what the server has read from its disk"}
 {"action":"Enter","params":{"server":"s1","term":2},"meta":"a term is saved without a vote"}
 {"action":"Truncate","params":{"server":"s1","index":1},"meta":"the entries after this index are removed"}
 {"action":"Buffer","params":{"server":"s1","index":2,"entries":[[2,"y=1"],[2,"remove s3"]]},"meta":"like StoreBatch, but not yet durable"}
 {"action":"Flush","params":{"server":"s1","index":3},"meta":"the log is durable up to this index"}
+{"action":"Configure","params":{"server":"s2","index":3,"voters":["s1","s2"],"outgoing":[]},"meta":"the server adopts a configuration"}
 {"action":"Apply","params":{"server":"s2","index":1,"term":1,"command":"x=1"},"meta":"the state machine applies an entry"}
 {"action":"Digest","params":{"server":"s2","index":1,"digest":"9f2c"},"meta":"a hash of the state after this entry"}
 {"action":"Apply","params":{"server":"s1","index":1,"term":1,"command":"x=1"}}
