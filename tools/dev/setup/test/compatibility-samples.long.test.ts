@@ -104,10 +104,22 @@ describe.each(recorded<Record<string, QuarantineSample>>('quarantines.json'))(
   },
 );
 
+/** In these samples a leader changes the voters before it commits an entry of its term, which earlier releases missed. */
+const earlyChanges: Readonly<Record<string, number>> = {
+  'ObservedRaft.ndjson': 10,
+  'observed-raft/OneChangeAtATime.ndjson': 3,
+};
+
 it.each(['raft-traces.json', 'buffered-raft-traces.json'].flatMap(recorded<RaftSample>))(
   'the Raft and log traces of %s keep their verdicts',
   async (_, { files, results }) => {
-    expect(await validateRaftTraces(thisClone, files)).toEqual(results);
+    const expected = Object.entries(results).map(([name, result]) => [
+      name,
+      name in earlyChanges
+        ? { ...result, exitCode: 1, matched: earlyChanges[name], rule: 'CommitsBeforeChange' }
+        : result,
+    ]);
+    expect(await validateRaftTraces(thisClone, files)).toEqual(Object.fromEntries(expected));
   },
 );
 

@@ -128,7 +128,7 @@ describe('a difference that no model confirms', () => {
     ]);
     expect(status).toBe(0);
     expect(stdout).toContain(
-      `allowed different-formula: the formula at ${change.place}: not shown to equal specs/Paxos.tla:`,
+      `allowed different-formula: formula Paxos!Phase2a: ${change.place} is not shown to equal specs/Paxos.tla:`,
     );
     expect(stdout).toContain('For other states and constants, it is not shown to match the TLA+.');
   });

@@ -38,7 +38,7 @@ it('a large snapshot is written with little memory, and round-trips', async () =
   await storage.close();
 });
 
-it('a large snapshot is removed gradually once it has no readers, so that votes are not delayed', async () => {
+it('a large snapshot is removed once it has no readers, and is never truncated', async () => {
   const steps: string[] = [];
   const fault = ({ type, path }: DiskOperation): undefined => {
     if (type === 'truncate' || type === 'remove') steps.push(`${type} ${path}`);
@@ -53,12 +53,7 @@ it('a large snapshot is removed gradually once it has no readers, so that votes 
   expect(Buffer.compare((await old?.read(0, 10 * mebibyte)) ?? large(2), large(1))).toBe(0);
   steps.length = 0;
   await old?.close();
-  await expect.poll(() => steps).toContain('remove data/snapshot.3.new');
-  expect(steps).toEqual([
-    'truncate data/snapshot.3.new',
-    'truncate data/snapshot.3.new',
-    'remove data/snapshot.3.new',
-  ]);
+  await expect.poll(() => steps).toEqual(['remove data/snapshot.3']);
   await storage.close();
 });
 
@@ -74,8 +69,8 @@ it('inspectLogs reads the next snapshot if compaction removes a large snapshot w
       if (hasCompacted || !path.includes('snapshot')) return reader;
       hasCompacted = true;
       await takeSnapshot(storage, 2, Uint8Array.of(2));
-      await expect.poll(() => disk.list('data')).not.toContain('snapshot.3.new');
-      // On a real disk, truncation affects all readers.
+      await expect.poll(() => disk.list('data')).not.toContain('snapshot.3');
+      // A member of an earlier release truncates the file, which affects all readers.
       return reader && { ...reader, size: mebibyte };
     },
   };

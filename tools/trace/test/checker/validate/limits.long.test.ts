@@ -28,7 +28,7 @@ describe('--max-frontier', () => {
     const trace = write('hidden.ndjson', [allHidden, impossible]);
     expect(await validate([trace, '--engine', 'model', '--ballots', '3', '--max-frontier', '500'])).toEqual(
       failure(
-        'hidden.ndjson:2: hidden steps lead to more than 500 states, most of them by Phase2b. Increase --max-frontier, or log more actions or state.',
+        'hidden.ndjson:2: hidden steps lead to more than 500 states, most of them by Phase1b. Increase --max-frontier, or log more actions or state.',
       ),
     );
   });
