@@ -32,7 +32,7 @@ describe('npm run selfcheck -- specrefs', () => {
       const { status, stdout } = await selfcheck(['--project', project, 'specrefs', '--table']);
       expect(status).toBe(1);
       expect(relativize(stdout, project).split('\n')).toEqual([
-        'packages/voting/src/actions.ts:20: has "b > maxBal[a]" where specs/Voting.tla:149 has "b >= maxBal[a]"',
+        'packages/voting/src/actions.ts:19: has "b > maxBal[a]" where specs/Voting.tla:149 has "b >= maxBal[a]"',
         'packages/paxos/src/Phase2b.ts:12: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"',
       ]);
     });
