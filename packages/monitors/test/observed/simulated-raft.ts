@@ -71,7 +71,7 @@ interface Server {
 export const names: Names = ['a', 'b', 'c', 'd', 'e'];
 
 const termAt = (log: readonly Entry[], index: number) => log[index - 1]?.term ?? 0;
-const membersOf = ({ voters, outgoing }: Configuration) => `${voters}/${outgoing}`;
+const membersOf = ({ voters, outgoing }: Configuration) => JSON.stringify([voters, outgoing]);
 const votesIn = ({ voters, outgoing }: Configuration, name: string) =>
   [...voters, ...outgoing].includes(name);
 
