@@ -22,7 +22,7 @@ describe('several threads give the same result as one', () => {
     ['a deadlock', { size: 20, deadlock: true }],
     ['an invariant violation and its counterexample', { size: 24, violatingProduct: 5040 }],
     ['an action property violation', { size: 24, violatingStepSum: 30 }],
-    ['a complete search in which workers sometimes time out', { size: 60, delaysWorkers: true }],
+    ['a complete search in which workers are sometimes slow', { size: 60, delaysWorkers: true }],
   ])('%s', async (_, from) => {
     const single = await exploreWith(from, 1);
     for (const count of [2, 3]) expect(await exploreWith(from, count)).toEqual({ ...single, threads: count });
@@ -64,13 +64,32 @@ describe('several threads', () => {
     expect(ending).toEqual({ type: 'cancelled' });
   });
 
-  it('rethrow an internal error', async () => {
-    await expect(exploreWith({ size: 24, throwAtSum: 40 }, 2)).rejects.toThrow('a bug');
+  // Which thread meets it first decides whether it is thrown, or is the death of a worker.
+  it('do not swallow an internal error', async () => {
+    const error = await exploreWith({ size: 24, throwAtSum: 40 }, 2).then(
+      ({ ending }) => 'error' in ending && ending.error,
+      (thrown: unknown) => thrown,
+    );
+    expect(String(error)).toContain('a bug');
   });
 
-  it('report a worker that fails to start', async () => {
+  // No search of this grid ends by itself.
+  it.each([
+    ['exit', 'exit code 7'],
+    ['throw', 'a bug in a worker'],
+  ])('end without a verdict if a worker dies: %s', async (workerFate, cause) => {
+    const { ending } = await exploreWith({ size: 10_000, workerFate }, 3);
+    expect(ending).toMatchObject({
+      type: 'error',
+      path: [],
+      error: { message: expect.stringContaining(cause) },
+    });
+  });
+
+  it('end without a verdict if a worker fails to start', async () => {
     const threads = { count: 2, module: `${module}.nowhere`, from: {}, worth: 0 };
-    await expect(exploreEngine(await load({ size: 10 }), { threads })).rejects.toThrow(/nowhere/);
+    const { ending } = await exploreEngine(await load({ size: 10 }), { threads });
+    expect(ending).toMatchObject({ type: 'error', error: { message: expect.stringContaining('nowhere') } });
   });
 });
 

@@ -8,6 +8,7 @@ export async function load({
   throwAtSum,
   deadlock = false,
   delaysWorkers = false,
+  workerFate,
 }) {
   const successor = new Int32Array(3);
   return {
@@ -22,7 +23,9 @@ export async function load({
     },
     next(states, at, emit) {
       if (sumOf(states, at) === throwAtSum) throw new TypeError('a bug');
-      // Occasionally make a worker miss the main thread's timeout.
+      if (!isMainThread && workerFate === 'exit') process.exit(7);
+      if (!isMainThread && workerFate === 'throw') throw new TypeError('a bug in a worker');
+      // Later chunks then overtake this one.
       if (delaysWorkers && !isMainThread && states[at] % 8 === 3 && states[at + 1] === 0)
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
       for (let i = 0; i < 3; i++) {

@@ -45,6 +45,8 @@ type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInte
 export type SearchLimits = StopConditions & Pick<SharedSearchOptions, 'turn' | 'memory' | 'maxDepth'>;
 
 const maxWorkers = 64;
+/** A worker and its caches take up to 200 MB, and all workers get a quarter of the memory. */
+const memoryPerWorker = 800 * 2 ** 20;
 
 /** A search that is stopped before it has generated a state. */
 export const notStarted: Search = {
@@ -213,7 +215,8 @@ function threadOptions({
   processors,
   options: { workers },
 }: Job): Pick<EngineExploreOptions, 'threads'> {
-  const count = Math.min(workers ?? processors, maxWorkers);
+  const affordable = 1 + Math.floor(machineMemory() / memoryPerWorker);
+  const count = Math.min(workers ?? Math.min(processors, affordable), maxWorkers);
   if (count === 1) return {};
   const threads = model.threads(count);
   // `worth` is the number of states at which the workers start.

@@ -14,14 +14,17 @@ import type { EligibleModel } from './eligibility.js';
 import { DeltaEngine } from './engine.js';
 import { WrongKind } from './facts.js';
 import { rowField } from './keys.js';
-import type { DeltaModel } from './learner.js';
+import type { DeltaModel, Samples } from './learner.js';
 import type { Policy } from './policy.js';
 import { emitSearch } from './program.js';
+import { Segments } from './segments.js';
 import { Translator } from './translator.js';
+
+type MainModel = DeltaModel & { readonly origin: Samples };
 
 /** A search with learned deltas, and its position before the last batch. */
 interface Attempt {
-  readonly model: DeltaModel;
+  readonly model: MainModel;
   readonly deltas: DeltaEngine;
   readonly search: BreadthFirstSearch;
   position: Position;
@@ -29,8 +32,11 @@ interface Attempt {
 
 interface HandOver extends Attempt {
   readonly translator: Translator;
-  /** Whether states are freed once they are copied, because memory is short. Then they cannot be copied again. */
-  readonly frees: boolean;
+  /**
+   * By segment: the last row that it holds. Present if segments are freed once they are copied, because memory is short.
+   * Then they cannot be copied again.
+   */
+  readonly lastRows: Int32Array | undefined;
 }
 
 interface AdaptiveSearchOptions extends EligibleModel {
@@ -60,6 +66,7 @@ export class AdaptiveSearch {
   #hasBailedOut = false;
   #repeated = 0;
   #furthest: Counts | undefined;
+  #workersEnded: Promise<unknown> = Promise.resolve();
 
   constructor(setup: AdaptiveSearchOptions) {
     this.#setup = setup;
@@ -70,8 +77,9 @@ export class AdaptiveSearch {
     return this.#furthest;
   }
 
-  get isHandingOver(): boolean {
-    return this.#handOver !== undefined;
+  /** Terminates the workers of learned deltas. @returns when those of all attempts have ended */
+  endWorkers(): Promise<unknown> {
+    return (this.#workersEnded = Promise.all([this.#workersEnded, this.#attempt?.search.pool?.terminate()]));
   }
 
   /** Expands some states. @throws RestartSearch if a new memoizing search is to take over */
@@ -102,6 +110,7 @@ export class AdaptiveSearch {
   /** @param memoizing the search that continues, unless it is so far behind that a new one copies the states */
   bailOut({ consequence, message }: Bailout, memoizing?: BreadthFirstSearch, frees = false): void {
     const attempt = this.#attempt;
+    void this.endWorkers();
     this.#attempt = undefined;
     this.finished = undefined;
     this.#hasBailedOut = true;
@@ -113,30 +122,40 @@ export class AdaptiveSearch {
     if (consequence !== 'continue' || attempt === undefined || memoizing === undefined) return;
     if (attempt.position.rows <= 2 * memoizing.seen.rows) return;
     const { tables, table } = attempt.deltas.learner;
-    this.#handOver = { ...attempt, translator: new Translator(tables, table), frees };
+    this.#handOver = {
+      ...attempt,
+      translator: new Translator(tables, table),
+      lastRows: frees ? lastRowsOf(attempt) : undefined,
+    };
     throw new RestartSearch(this.#setup.plain.forSearch as () => Engine);
   }
 
-  #compile(memoizing: BreadthFirstSearch): DeltaModel {
+  #compile(memoizing: BreadthFirstSearch): MainModel {
     const { plain, lowered, policy } = this.#setup;
     if (!hasSharedKeys(memoizing.engine)) throw new Bailout('the keys depend on the order of the search');
     const { shouldSplit, auditInterval } = policy;
-    const sample = memoizing.sample(sampleSize);
+    const { texts, constraints, actionConstraints, properties, probes = [] } = lowered;
     return {
       plain,
       lowered,
       code: emitSearch(lowered, plain),
-      sample,
-      widened: new Map(),
+      texts,
+      ignoresHidden:
+        constraints.length + actionConstraints.length === 0 &&
+        [...properties, ...probes].every(({ steps }) => steps.length === 0),
+      origin: { sample: memoizing.sample(sampleSize), widened: new Map() },
       shouldSplit,
       auditInterval,
     };
   }
 
-  #start(model: DeltaModel): void {
-    const { threads: _, ...options } = this.#setup.options;
+  #start(model: MainModel): void {
+    const { options, tlcRuntime } = this.#setup;
+    void this.endWorkers();
     const deltas = new DeltaEngine(model);
-    const search = new BreadthFirstSearch(deltas.engine, options, this.#setup.tlcRuntime);
+    const search = new BreadthFirstSearch(deltas.engine, options, tlcRuntime, (threads) =>
+      deltas.share(threads),
+    );
     this.#attempt = { model, deltas, search, position: search.position };
   }
 
@@ -154,7 +173,8 @@ export class AdaptiveSearch {
       const { generated } = attempt.position;
       if (!(error instanceof WrongKind) || this.#repeated > freeRepeats + 2 * generated) throw error;
       this.#repeated += generated;
-      this.#start({ ...model, widened: new Map(model.widened).set(error.variable, error.widerKind) });
+      const widened = new Map(model.origin.widened).set(error.variable, error.widerKind);
+      this.#start({ ...model, origin: { ...model.origin, widened } });
       return undefined;
     }
     if (end === undefined) {
@@ -162,6 +182,10 @@ export class AdaptiveSearch {
       if (search.generated > (this.#furthest?.generated ?? 0))
         this.#furthest = { ...search.progress, actionSteps: attempt.position.actionSteps };
       return undefined;
+    }
+    if (end === search.pool?.failure) {
+      this.finished = search;
+      return end;
     }
     const type = typeof end === 'string' ? end : end.reason.type;
     const isOwnError =
@@ -177,22 +201,32 @@ export class AdaptiveSearch {
   }
 
   #copyStates(
-    { search, position, translator, deltas, frees }: HandOver,
+    { search, position, translator, deltas, lastRows }: HandOver,
     memoizing: BreadthFirstSearch,
   ): SearchEnd | undefined {
     this.#adopter ??= new WeakRef(memoizing);
-    if ((frees && this.#adopter.deref() !== memoizing) || !hasSharedKeys(memoizing.engine)) {
+    if ((lastRows !== undefined && this.#adopter.deref() !== memoizing) || !hasSharedKeys(memoizing.engine)) {
       this.#handOver = undefined;
       return undefined;
     }
-    const { seen } = search;
     const encoder = encoderOf(memoizing.engine);
     const failure = memoizing.adopt(position, (row) => {
-      const address = seen.segment(row)[seen.start(row) + rowField.address] as number;
+      const address = addressOf(search, row);
       translator.encode(address, 0, encoder);
-      if (frees) deltas.learner.tables.cursor.freeBefore(address);
+      const index = Segments.indexOf(address);
+      if (lastRows?.[index] === row) deltas.learner.tables.cursor.segments.free(index);
     });
     if (memoizing.seen.rows === position.rows) this.#handOver = undefined;
     return failure ?? memoizing.limitMemory();
   }
+}
+
+function addressOf({ seen }: BreadthFirstSearch, row: number): number {
+  return seen.segment(row)[seen.start(row) + rowField.address] as number;
+}
+
+function lastRowsOf({ search, position, deltas }: Attempt): Int32Array {
+  const lastRows = new Int32Array(deltas.learner.tables.cursor.segments.all.length);
+  for (let row = 0; row < position.rows; row++) lastRows[Segments.indexOf(addressOf(search, row))] = row;
+  return lastRows;
 }

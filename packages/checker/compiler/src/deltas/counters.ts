@@ -11,12 +11,15 @@ import type { MemoizingSearch, SearchCounters } from './policy.js';
 /** The number of states from which the kinds of the variables are taken. */
 export const sampleSize = 20;
 
-export function countersOf({ seen, generated }: BreadthFirstSearch, misses: number): SearchCounters {
-  return { states: seen.rows, generated, misses };
+export function countersOf(
+  { seen, generated, delegated }: BreadthFirstSearch,
+  misses: number,
+): SearchCounters {
+  return { states: seen.rows, generated, delegated, misses };
 }
 
 export function memoizingCounters(search: BreadthFirstSearch, texts: readonly string[]): MemoizingSearch {
-  const { seen, generated, engine, initialStates, pool } = search;
+  const { engine, initialStates } = search;
   const hasBag = (): boolean => {
     try {
       const sample = search.sample(sampleSize);
@@ -35,11 +38,8 @@ export function memoizingCounters(search: BreadthFirstSearch, texts: readonly st
     }
   };
   return {
-    states: seen.rows,
-    generated,
-    misses: capabilitiesOf(engine).misses?.() ?? 0,
+    ...countersOf(search, capabilitiesOf(engine).misses?.() ?? 0),
     initialStates,
-    hasWorkers: pool !== undefined,
     hasBag,
   };
 }

@@ -2,23 +2,13 @@ import { ensureCapacity } from '@synod/spec/internal';
 import type { ConcreteValue } from '../values/types.js';
 import { Bailout } from './bailout.js';
 import type { Entry, Facts, Variable } from './facts.js';
-
-/** A row starts at a multiple of 8, so that 31 bits can address 32 GB. */
-const alignBits = 3;
-const segmentBits = 17;
-const segmentLength = 1 << (segmentBits + alignBits);
-const maxSegments = 1 << (31 - segmentBits);
-const maxRowLength = 0xffff;
+import { maxRowLength, type Segment, type Segments } from './segments.js';
 
 /** For how many loads the changed variables are remembered. */
 export const historyLength = 8;
 
 /** The offsets within a step. Its writes are pairs of a slot and a fact, sorted by variable and key. */
 export const stepField = { label: 0, end: 1, writes: 2 } as const;
-
-type Segment = Uint16Array | Int32Array;
-
-const freed = new Uint16Array(0);
 
 /**
  * Stores states and steps, and spreads one of each over `Facts.cells`. A state is a row of facts: those of the fixed
@@ -50,8 +40,7 @@ export class Cursor {
   changedCount = 0;
   /** Append-only, but replaced when it grows. See {@link stepField}. */
   steps: Int32Array = new Int32Array(1024);
-  /** The size of all rows that were stored, including freed ones. */
-  rowBytes = 0;
+  readonly segments: Segments;
   /** Called for each slot that a load changes, which keeps the hashes of `Keys` current. */
   onChange: (old: number, fact: number) => void = () => undefined;
   readonly #facts: Facts;
@@ -62,25 +51,18 @@ export class Cursor {
    */
   readonly #lists: Int32Array[];
   readonly #listedAt: Float64Array;
-  /** Invariant: a row lies within one segment, and only the last segment is written. */
-  readonly #segments: Segment[] = [];
-  /** The fixed slots of side 0 in both widths, so that they can be copied as a block. The narrow copy is valid while `#width` is 2. */
+  /** The fixed slots of side 0. */
   readonly #fixed: Int32Array;
-  readonly #narrowFixed: Uint16Array;
-  /** Where the next row starts in the last segment. */
-  #end = 0;
-  /** The bytes of a fact in the last segment. It changes once, from 2 to 4, when a fact no longer fits in 16 bits. */
-  #width = 2;
   #stepsEnd: number = stepField.writes;
 
-  constructor(facts: Facts) {
+  constructor(facts: Facts, segments: Segments) {
+    this.segments = segments;
     this.#facts = facts;
     this.#open = facts.variables.filter(({ isOpen }) => isOpen);
     this.#lists = Array.from({ length: 2 * facts.variables.length }, () => new Int32Array(32));
     this.#listedAt = new Float64Array(facts.variables.length);
     this.#fixed = new Int32Array(facts.fixedSlots);
-    this.#narrowFixed = new Uint16Array(facts.fixedSlots);
-    this.store();
+    if (segments.claimed[0] === 0) this.store();
   }
 
   addStep(label: number, entries: readonly Entry[]): number {
@@ -95,14 +77,6 @@ export class Cursor {
     steps[step + stepField.label] = label;
     steps[step + stepField.end] = this.#stepsEnd = at;
     return step;
-  }
-
-  segment(address: number): Segment {
-    return this.#segments[address >> segmentBits] as Segment;
-  }
-
-  start(address: number): number {
-    return (address << alignBits) & (segmentLength - 1);
   }
 
   moveTo(address: number, step: number): void {
@@ -128,12 +102,6 @@ export class Cursor {
     return count;
   }
 
-  /** Call it with increasing addresses. */
-  freeBefore(address: number): void {
-    const index = address >> segmentBits;
-    if (index > 0) this.#segments[index - 1] = freed;
-  }
-
   /** The value of a variable on side 1. */
   value(variable: Variable, copy?: (value: ConcreteValue) => ConcreteValue): ConcreteValue {
     const facts = this.#facts;
@@ -150,10 +118,13 @@ export class Cursor {
   store(): number {
     const { cells, fixedSlots } = this.#facts;
     const open = this.#open;
-    const row = this.#segmentWithRoom();
-    const start = this.#end;
+    const fixed = this.#fixed;
+    const { segments } = this;
+    segments.makeRoom(this.#facts.values.length);
+    const { current: row, end: start } = segments;
     let at = start + fixedSlots;
-    row.set(this.#width === 2 ? this.#narrowFixed : this.#fixed, start);
+    // `set` is slow on shared memory.
+    for (let slot = 0; slot < fixedSlots; slot++) row[start + slot] = fixed[slot] as number;
     for (let i = 0; i < this.changedCount; i++) {
       const slot = this.changed[i] as number;
       if (slot < fixedSlots) row[start + slot] = cells[2 * slot + 1] as number;
@@ -162,23 +133,7 @@ export class Cursor {
       const list = this.list(open[v] as Variable, 1);
       for (let i = 0, last = list[0] as number; i <= last; i++) row[at++] = list[i] as number;
     }
-    if (at - start > maxRowLength) throw new Bailout('a state is too large');
-    this.#end = (((at - 1) >> alignBits) + 1) << alignBits;
-    this.rowBytes += (this.#end - start) * this.#width;
-    return ((this.#segments.length - 1) << segmentBits) | (start >> alignBits);
-  }
-
-  #segmentWithRoom(): Segment {
-    const segments = this.#segments;
-    const width = this.#facts.values.length <= 0x10000 ? 2 : 4;
-    const last = segments[segments.length - 1];
-    if (last !== undefined && this.#width === width && this.#end + maxRowLength < segmentLength) return last;
-    if (segments.length === maxSegments) throw new Bailout('the states have no more addresses', 'drop');
-    const segment = width === 2 ? new Uint16Array(segmentLength) : new Int32Array(segmentLength);
-    segments.push(segment);
-    this.#width = width;
-    this.#end = 0;
-    return segment;
+    return segments.finishRow(at);
   }
 
   #apply(step: number): void {
@@ -210,12 +165,12 @@ export class Cursor {
     const { fixedSlots, variableOf } = this.#facts;
     const fixed = this.#fixed;
     const open = this.#open;
-    const row = this.segment(address);
-    let at = this.start(address);
+    const row = this.segments.of(address);
+    let at = this.segments.start(address);
     let mask = 0;
     for (let slot = 0; slot < fixedSlots; slot++, at++) {
       if (fixed[slot] === row[at]) continue;
-      fixed[slot] = this.#narrowFixed[slot] = row[at] as number;
+      fixed[slot] = row[at] as number;
       this.#set(slot, row[at] as number);
       mask |= 1 << (variableOf[slot] as number);
     }

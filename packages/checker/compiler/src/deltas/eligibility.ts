@@ -3,6 +3,7 @@ import { addCapabilities, capabilitiesOf } from '../engine-internals.js';
 import type { Lowered } from '../ir/model.js';
 import { reductionsOf, withReductionsOf } from '../search/state-keys.js';
 import type { EngineExploreOptions } from '../search/types.js';
+import { forcedPolicy } from './policy.js';
 
 export interface EligibleModel {
   readonly lowered: Lowered;
@@ -25,8 +26,8 @@ export function modelForDeltas(
   // A copy with its own `forSearch` may search another model.
   if (model === undefined || model.plain.forSearch !== engine.forSearch) return undefined;
   if (steps === true || depthFirst === true || check?.until !== undefined) return undefined;
-  // The caller waits for its workers, so it wants them to do the search.
-  if (threads?.worth === 0) return undefined;
+  // The caller waits for workers, and a trial would make it wait twice.
+  if (threads?.worth === 0 && forcedPolicy() === undefined) return undefined;
   const plain = withReductionsOf(reductionsOf(engine), model.plain);
   const { view, viewIndices, possibilities = [] } = plain;
   const isViewComputed = view !== undefined && viewIndices === undefined;

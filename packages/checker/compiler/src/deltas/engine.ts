@@ -1,5 +1,5 @@
 import type { Emit, Engine, EngineProperty } from '../engine.js';
-import type { Property } from '../ir/model.js';
+import type { Lowered, Property } from '../ir/model.js';
 import type { KeyedEngine } from '../search/state-keys.js';
 import { toTla } from '../values/convert.js';
 import { Audit, type SelectCheck } from './audit.js';
@@ -7,7 +7,7 @@ import { Bailout, orBailout } from './bailout.js';
 import { stepField } from './cursor.js';
 import { WrongKind } from './facts.js';
 import { rowField } from './keys.js';
-import { type DeltaModel, Learner } from './learner.js';
+import { type DeltaModel, Learner, type SharedDeltas } from './learner.js';
 import { emitProperty, type Predicate, type PropertyCode } from './program.js';
 import type { CachedQuery } from './trees.js';
 
@@ -35,21 +35,25 @@ export class DeltaEngine {
   readonly engine: KeyedEngine;
   readonly #model: DeltaModel;
   readonly #successor = new Int32Array(2);
-  /** Whether a step that changes only hidden variables is as good as stuttering, because nothing looks at it. */
   readonly #ignoresHidden: boolean;
+  #threads = 1;
   #untilAudit = 1;
   #isAudited = false;
   #isSearchOver = false;
 
   constructor(model: DeltaModel) {
-    const { constraints, actionConstraints, properties, probes = [] } = model.lowered;
     this.#model = model;
     this.learner = new Learner(model);
     this.audit = new Audit(model.plain, this.learner.tables, this.learner.table);
-    this.#ignoresHidden =
-      constraints.length + actionConstraints.length === 0 &&
-      [...properties, ...probes].every(({ steps }) => steps.length === 0);
+    this.#ignoresHidden = model.ignoresHidden;
     this.engine = this.#createEngine();
+  }
+
+  /** Lets workers join the search. */
+  share(threads: number): SharedDeltas {
+    const { code, texts, ignoresHidden } = this.#model;
+    this.#threads = threads;
+    return { code, texts, ignoresHidden, ...this.learner.share() };
   }
 
   #createEngine(): KeyedEngine {
@@ -77,9 +81,11 @@ export class DeltaEngine {
       memory: {
         valueBytes: () => 0,
         memoBytes: () => 0,
-        sharedBytes: () => learner.bytes + keys.bytes,
+        // Each thread learns about the same.
+        sharedBytes: () => this.#threads * learner.bytes + keys.bytes + (learner.shared?.values.bytes ?? 0),
         withEmptyCaches: () => engine,
       },
+      catchUp: () => learner.catchUp(),
       init: (emit) => this.#init(emit),
       next: (states, at, emit) =>
         this.#isSearchOver
@@ -196,7 +202,7 @@ export class DeltaEngine {
 
   #probes(): readonly EngineProperty[] {
     const { lowered, plain } = this.#model;
-    const formulas = lowered.probes?.filter(({ temporal }) => temporal.length === 0) ?? [];
+    const formulas = lowered?.probes?.filter(({ temporal }) => temporal.length === 0) ?? [];
     const loaded = new WeakMap<Engine, readonly EngineProperty[]>();
     const probesOf = (engine: Engine): readonly EngineProperty[] =>
       loaded.getOrInsertComputed(engine, () => engine.probes?.() ?? []);
@@ -223,7 +229,7 @@ export class DeltaEngine {
       try {
         if (++calls === plainProbeCalls)
           query = learner.query(
-            (learner.load(emitProperty(this.#model.lowered, formula)) as PropertyCode)[part],
+            (learner.load(emitProperty(this.#model.lowered as Lowered, formula)) as PropertyCode)[part],
             isStep,
           );
         if (calls % 1024 === 0 && learner.bytes > maxBytes) query = undefined;

@@ -77,6 +77,8 @@ export class Facts {
   ordinals: Int32Array = new Int32Array(256);
   /** At `2 * slot + side`: the fact in the cursor's state (side 0) and in its successor (side 1). */
   cells: Int32Array = new Int32Array(512);
+  /** Set while several threads must number alike. It has them all call {@link addSlot} or {@link addFact} in one order. */
+  publish: ((owner: number, value: ConcreteValue, isKnown: () => boolean) => void) | undefined;
   readonly #factCounts: number[] = [];
   readonly #slots = new PairTable();
   readonly #facts = new PairTable();
@@ -101,6 +103,12 @@ export class Facts {
   slot(variable: Variable, key: ConcreteValue): number {
     const known = this.#slots.get(variable.index + 1, wordOf(key));
     if (known !== 0) return known - 1;
+    if (this.publish === undefined) return this.addSlot(variable, key);
+    this.publish(~variable.index, key, () => this.#slots.get(variable.index + 1, wordOf(key)) !== 0);
+    return this.slot(variable, key);
+  }
+
+  addSlot(variable: Variable, key: ConcreteValue): number {
     if (variable.isOpen && !this.#comparable.add(variable.index, key))
       throw new WrongKind(variable, 'scalar');
     if (variable.slots.length > maxSlots) throw new Bailout('a variable has too many distinct keys');
@@ -120,6 +128,12 @@ export class Facts {
     if (value === undefined) return 0;
     const known = this.#facts.get(slot + 1, wordOf(value));
     if (known !== 0) return known;
+    if (this.publish === undefined) return this.addFact(slot, value);
+    this.publish(slot, value, () => this.#facts.get(slot + 1, wordOf(value)) !== 0);
+    return this.fact(slot, value);
+  }
+
+  addFact(slot: number, value: ConcreteValue): number {
     const fact = this.values.push(value) - 1;
     this.slotOf = ensureCapacity(this.slotOf, fact + 1);
     this.slotOf[fact] = slot;

@@ -8,6 +8,7 @@ import type { ConcreteValue, InternedValue, Value } from '../values/types.js';
 import { Bailout } from './bailout.js';
 import { type Cursor, stepField } from './cursor.js';
 import type { Facts, Variable } from './facts.js';
+import type { Segment } from './segments.js';
 import type { Tables } from './source.js';
 
 /** A row of the seen set. The state is a step from a stored state, until it is stored itself. */
@@ -76,7 +77,8 @@ export class Keys implements ExternalStates {
   readonly #open: readonly Variable[];
   /**
    * At `fact * groupSize + permutation`: the permuted fact, and its hash. Only a visible fact has a hash other than 0.
-   * Invariant: {@link prepare} has seen every step, so every fact of a state has its images, unless it is hidden.
+   * Invariant: {@link prepare} has seen every step, and {@link permute} the facts of other threads. So every fact
+   * of a state has its images, unless it is hidden.
    */
   #images: Int32Array = new Int32Array(1024);
   #hashes: Int32Array = new Int32Array(1024);
@@ -112,7 +114,19 @@ export class Keys implements ExternalStates {
   }
 
   get bytes(): number {
-    return this.#cursor.rowBytes;
+    return this.#cursor.segments.bytes;
+  }
+
+  get memory(): readonly Segment[] {
+    return this.#cursor.segments.all;
+  }
+
+  attach(memory: readonly ArrayBufferView[]): void {
+    this.#cursor.segments.all = memory as Segment[];
+  }
+
+  reserveForThreads(threads: number): void {
+    this.#cursor.segments.reserveForThreads(threads, this.#facts.values.length);
   }
 
   get tableBytes(): number {
@@ -121,21 +135,26 @@ export class Keys implements ExternalStates {
 
   /** Permutes the facts of a new step. */
   prepare(step: number): void {
-    const facts = this.#facts;
     const { steps } = this.#cursor;
-    for (let at = step + stepField.writes; at < (steps[step + stepField.end] as number); at += 2) {
-      const fact = steps[at + 1] as number;
-      const index = facts.variableOf[steps[at] as number] as number;
-      const start = fact * this.groupSize;
-      this.#images = ensureCapacity(this.#images, start + this.groupSize);
-      this.#hashes = ensureCapacity(this.#hashes, start + this.groupSize);
-      if (fact === 0 || this.#roles[index] === role.hidden || this.#images[start] !== 0) continue;
-      for (const [p, member] of this.#group.members.entries()) {
-        const slot = this.#imageOfSlot(steps[at] as number, member);
-        const image = facts.fact(slot, member.apply(facts.values[fact] as ConcreteValue));
-        this.#images[start + p] = image;
-        if (this.#roles[index] === role.visible) this.#hashes[start + p] = mix(image);
-      }
+    for (let at = step + stepField.writes; at < (steps[step + stepField.end] as number); at += 2)
+      this.permute(steps[at + 1] as number);
+  }
+
+  permute(fact: number): void {
+    const facts = this.#facts;
+    const slot = facts.slotOf[fact] as number;
+    const index = facts.variableOf[slot] as number;
+    const start = fact * this.groupSize;
+    this.#images = ensureCapacity(this.#images, start + this.groupSize);
+    this.#hashes = ensureCapacity(this.#hashes, start + this.groupSize);
+    if (fact === 0 || this.#roles[index] === role.hidden || this.#images[start] !== 0) return;
+    for (const [p, member] of this.#group.members.entries()) {
+      const image = facts.fact(
+        this.#imageOfSlot(slot, member),
+        member.apply(facts.values[fact] as ConcreteValue),
+      );
+      this.#images[start + p] = image;
+      if (this.#roles[index] === role.visible) this.#hashes[start + p] = mix(image);
     }
   }
 
@@ -239,8 +258,8 @@ export class Keys implements ExternalStates {
     const images = this.#images;
     const slots = this.#visibleSlots;
     const size = this.groupSize;
-    const row = cursor.segment(address);
-    let at = cursor.start(address);
+    const row = cursor.segments.of(address);
+    let at = cursor.segments.start(address);
     const targets = this.#targetCells[permutation] as Int32Array;
     let difference = 0;
     if (permutation === this.#group.between[0])

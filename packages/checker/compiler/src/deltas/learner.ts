@@ -1,6 +1,7 @@
 import type { TlaValue } from '@synod/tla';
 import { bindInternTable, runCode } from '../codegen/run.js';
 import type { Code } from '../codegen/writer.js';
+import type { Lowered } from '../ir/model.js';
 import type { PathState } from '../search/types.js';
 import { fromTla } from '../values/convert.js';
 import { bytesPerEntry, InternTable, type WithTable } from '../values/intern-table.js';
@@ -13,20 +14,41 @@ import { Keys } from './keys.js';
 import { PairTable } from './pair-table.js';
 import type { Predicate, SearchCode } from './program.js';
 import { createRuntime, type Fuel } from './runtime.js';
+import { Segments } from './segments.js';
+import { type FactsMemory, SharedFacts } from './shared-facts.js';
 import { Source, type Tables } from './source.js';
 import { Subformulas } from './subformulas.js';
 import { type Operand, TrackedValue } from './tracked-value.js';
 import { type CachedQuery, type MemoizedFunction, Trees } from './trees.js';
 
-export interface DeltaModel extends EligibleModel {
+/** What a search with learned deltas runs, in any thread. */
+export interface DeltaProgram {
   readonly code: Code;
+  readonly texts: readonly string[];
+  /** Whether a step that changes only hidden variables is as good as stuttering, because nothing looks at it. */
+  readonly ignoresHidden: boolean;
+}
+
+/** What a worker needs to join a search. */
+export interface SharedDeltas extends DeltaProgram {
+  readonly facts: FactsMemory;
+  readonly claimed: Segments['claimed'];
+}
+
+export interface DeltaModel extends DeltaProgram, Pick<EligibleModel, 'plain'> {
+  /** Only the main thread has it, for the probes. */
+  readonly lowered?: Lowered;
+  readonly origin: Samples | SharedDeltas;
+  readonly shouldSplit: (memoized: MemoizedFunction) => boolean;
+  /** One state in this many is evaluated by the plain engine too. */
+  readonly auditInterval: number;
+}
+
+export interface Samples {
   /** Some reachable states, which suggest the kinds of the variables. */
   readonly sample: readonly PathState[];
   /** The kinds of the variables for which the sample has turned out to be misleading. */
   readonly widened: ReadonlyMap<number, Kind>;
-  readonly shouldSplit: (memoized: MemoizedFunction) => boolean;
-  /** One state in this many is evaluated by the plain engine too. */
-  readonly auditInterval: number;
 }
 
 /** About a third of a second. */
@@ -45,19 +67,26 @@ export class Learner {
   readonly code: SearchCode;
   readonly fuel: Fuel = { used: 0, limit: fuelPerState };
   readonly load: (code: Code) => unknown;
+  /** Set once there are workers. */
+  shared: SharedFacts | undefined;
+  #firstState: readonly ConcreteValue[] = [];
+  /** The facts below this one have their images. */
+  #permuted = 1;
 
-  constructor({ lowered, plain, code, sample, widened, shouldSplit }: DeltaModel) {
-    this.table = new InternTable(lowered.texts, true);
+  constructor({ texts, plain, code, origin, shouldSplit }: DeltaModel) {
+    this.table = new InternTable(texts, true);
     this.table.maxEnumerated = maxEnumerated;
     this.enter = bindInternTable(this.table);
     const facts = this.enter(() => {
-      const states = sample.map((state) => state.map((value) => fromTla(value)));
-      const kinds = lowered.variables.map(
-        (_, i) => widened.get(i) ?? kindOf(states.map((state) => state[i] as ConcreteValue)),
+      if ('facts' in origin) return (this.shared = new SharedFacts(origin.facts)).facts;
+      const states = origin.sample.map((state) => state.map((value) => fromTla(value)));
+      const kinds = plain.variables.map(
+        (_, i) => origin.widened.get(i) ?? kindOf(states.map((state) => state[i] as ConcreteValue)),
       );
-      return new Facts(kinds, states[0] as ConcreteValue[]);
+      this.#firstState = states[0] as ConcreteValue[];
+      return new Facts(kinds, this.#firstState);
     });
-    const cursor = new Cursor(facts);
+    const cursor = new Cursor(facts, new Segments('facts' in origin ? origin.claimed : undefined));
     const tables = { facts, cursor, trees: new Trees(facts, cursor, shouldSplit), lists: new PairTable() };
     this.tables = tables;
     this.actions = new Actions(tables, (label, entries) => this.#addStep(label, entries));
@@ -93,6 +122,23 @@ export class Learner {
     const { facts, cursor, trees, lists } = this.tables;
     const steps = cursor.steps.byteLength + this.actions.bytes;
     return this.heapBytes + facts.bytes + trees.bytes + lists.bytes + steps + this.keys.tableBytes;
+  }
+
+  share(): Pick<SharedDeltas, 'facts' | 'claimed'> {
+    const { facts, cursor } = this.tables;
+    this.shared = new SharedFacts({ facts, state: this.#firstState });
+    return { facts: this.shared.memory, claimed: cursor.segments.claimed };
+  }
+
+  /** Call it before using the states of another thread. */
+  catchUp(): void {
+    const { shared, keys } = this;
+    const { values } = this.tables.facts;
+    if (shared === undefined || (this.#permuted === values.length && !shared.values.isBehind)) return;
+    this.enter(() => {
+      shared.values.catchUp();
+      while (this.#permuted < values.length) keys.permute(this.#permuted++);
+    });
   }
 
   refuel(): void {

@@ -5,12 +5,13 @@ import type { DeltaModel } from './learner.js';
 export interface SearchCounters {
   readonly states: number;
   readonly generated: number;
+  /** The part of `generated` that is the workers'. Their misses are not counted. */
+  readonly delegated: number;
   readonly misses: number;
 }
 
 export interface MemoizingSearch extends SearchCounters {
   readonly initialStates: number;
-  readonly hasWorkers: boolean;
   /** Whether a variable is a function whose domain changes. Memo tables are keyed by all of it. */
   readonly hasBag: () => boolean;
 }
@@ -62,30 +63,41 @@ const minCompileMs = 50;
 const trailingShare = 0.05;
 /** After this long, an engine is warm, and its speed is known. */
 const warmMs = 2000;
-/** What a worker adds, as a fraction of one thread. It fills memo tables of its own. */
-const workerGain = 0.35;
+/** What a worker adds, as a fraction of one thread. It fills caches of its own, and memo tables keep growing. */
+const workerGain = { memoizing: 0.4, deltas: 0.6 };
 /** Windows grow with an engine's time, so that a pause for the garbage collector or for a larger table decides nothing. */
 const minWindowMs = 100;
 const windowShare = 0.25;
+
+const noWork = { ms: 0, generated: 0, delegated: 0, misses: 0 };
 
 /** The recent cost of an engine for each generated state. */
 class Meter {
   spentMs = 0;
   misses = 0;
+  /** With all threads. Until the workers take part, their gain is an estimate. */
   costMs: number = Infinity;
   missRate: number = Infinity;
-  #window = { ms: 0, generated: 0, misses: 0 };
-  #last = { generated: 0, misses: 0 };
+  readonly #speedup: number;
+  #window = { ...noWork };
+  #last: Omit<SearchCounters, 'states'> = noWork;
+
+  constructor(speedup: number) {
+    this.#speedup = speedup;
+  }
 
   /** The counters start again if an engine is replaced. */
-  add(ms: number, generated: number, misses: number): void {
-    const newMisses = Math.max(0, misses - this.#last.misses);
+  add(ms: number, counters: SearchCounters): void {
+    const newMisses = Math.max(0, counters.misses - this.#last.misses);
     this.spentMs += ms;
     this.misses += newMisses;
     this.#window.ms += ms;
     this.#window.misses += newMisses;
-    this.#window.generated += Math.max(0, generated - this.#last.generated);
-    this.#last = { generated, misses };
+    if (counters.generated >= this.#last.generated) {
+      this.#window.generated += counters.generated - this.#last.generated;
+      this.#window.delegated += counters.delegated - this.#last.delegated;
+    }
+    this.#last = counters;
   }
 
   get isWindowFull(): boolean {
@@ -93,10 +105,10 @@ class Meter {
   }
 
   closeWindow(): void {
-    const { ms, generated, misses } = this.#window;
-    this.costMs = ms / (generated + 1);
-    this.missRate = misses / (generated + 1);
-    this.#window = { ms: 0, generated: 0, misses: 0 };
+    const { ms, generated, delegated, misses } = this.#window;
+    this.costMs = ms / (generated + 1) / (delegated > 0 ? 1 : this.#speedup);
+    this.missRate = misses / (Math.max(0, generated - delegated) + 1);
+    this.#window = { ...noWork };
   }
 }
 
@@ -107,9 +119,8 @@ class Meter {
 export class EvidencePolicy implements Policy {
   readonly auditInterval: number = auditInterval;
   readonly shouldSplit: Policy['shouldSplit'] = shouldSplit;
-  readonly #memoizing = new Meter();
-  readonly #deltas = new Meter();
-  readonly #parallelSpeedup: number;
+  readonly #memoizing: Meter;
+  readonly #deltas: Meter;
   readonly #now: () => number;
   #turn: Turn = 'memoizing';
   #since: number | undefined;
@@ -117,7 +128,8 @@ export class EvidencePolicy implements Policy {
   #headStartMs: number | undefined;
 
   constructor(threads: number, now = (): number => performance.now()) {
-    this.#parallelSpeedup = 1 + workerGain * (threads - 1);
+    this.#memoizing = new Meter(1 + workerGain.memoizing * (threads - 1));
+    this.#deltas = new Meter(1 + workerGain.deltas * (threads - 1));
     this.#now = now;
   }
 
@@ -125,15 +137,13 @@ export class EvidencePolicy implements Policy {
     const now = this.#now();
     const ranDeltas = this.#turn === 'deltas' && deltaSearch !== undefined;
     const meter = ranDeltas ? this.#deltas : this.#memoizing;
-    const { generated, misses } = ranDeltas ? deltaSearch : memoizing;
-    meter.add(now - (this.#since ?? now), generated, misses);
+    meter.add(now - (this.#since ?? now), ranDeltas ? deltaSearch : memoizing);
     this.#since = now;
     if (deltaSearch === undefined) return (this.#turn = this.#beforeTrial(memoizing));
     this.#headStartMs ??= learningFactor * Math.max(minCompileMs, this.#deltas.spentMs);
     if (!meter.isWindowFull) return this.#turn;
     meter.closeWindow();
-    if (this.#deltas.spentMs > this.#headStartMs)
-      this.#turn = this.#afterWindow(memoizing, this.#headStartMs);
+    if (this.#deltas.spentMs > this.#headStartMs) this.#turn = this.#afterWindow(this.#headStartMs);
     return this.#turn;
   }
 
@@ -149,15 +159,11 @@ export class EvidencePolicy implements Policy {
     return has(evidenceWithoutBag) || (has(evidenceWithBag) && search.hasBag()) ? 'deltas' : 'memoizing';
   }
 
-  #afterWindow({ hasWorkers }: MemoizingSearch, headStartMs: number): Turn {
+  #afterWindow(headStartMs: number): Turn {
     const memoizing = this.#memoizing;
     const deltas = this.#deltas;
-    // Workers that have started are in the measured cost.
-    const speedup = hasWorkers ? 1 : this.#parallelSpeedup;
-    if (deltas.costMs < memoizing.costMs / speedup) {
-      const share = Math.min(1, trailingShare * speedup);
-      return memoizing.spentMs < Math.min(warmMs, share * deltas.spentMs) ? 'undecided' : 'deltas';
-    }
+    if (deltas.costMs < memoizing.costMs)
+      return memoizing.spentMs < Math.min(warmMs, trailingShare * deltas.spentMs) ? 'undecided' : 'deltas';
     if (deltas.spentMs > headStartMs + warmMs) return 'bail out';
     return deltas.spentMs < trailingShare * memoizing.spentMs ? 'deltas' : 'memoizing';
   }

@@ -105,6 +105,10 @@ export class SharedValues {
     for (this.catchUp(); !isKnown(); this.catchUp()) table.appendElement(this.#elementCount, variable, word);
   }
 
+  get isBehind(): boolean {
+    return this.#elementCount < (this.#table?.elementCount ?? 0);
+  }
+
   /** Adds the elements that other threads have published. Call it before using their states. */
   catchUp(): void {
     const table = this.#table;

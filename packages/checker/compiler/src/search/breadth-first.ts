@@ -1,27 +1,24 @@
+import type { SharedDeltas } from '../deltas/learner.js';
 import type { Engine } from '../engine.js';
 import { nodeProcess } from '../platform.js';
 import type { SharedSearchOptions } from './beside-walks.js';
-import { DeferredChecks } from './deferred-checks.js';
+import { CostPerState } from './cost-per-state.js';
 import type { SearchFailure } from './failure.js';
-import { batchEntry, failureAt } from './insert.js';
+import { batchEntry } from './insert.js';
 import { ParentLinks } from './parent-links.js';
-import { Scheduler } from './scheduler.js';
+import { type Chunk, Rounds } from './rounds.js';
 import { hashOf } from './seen-set.js';
 import { type ExploredGraph, GraphRecorder } from './state-graph.js';
 import { hasSharedKeys, reductionsOf, stateKeys } from './state-keys.js';
 import { type SearchEnd, StateSearch } from './state-search.js';
-import { acceptResult, stepTarget, type TaskResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, ExplorationProgress, ThreadOptions } from './types.js';
-import { CostPerState, WorkerPool } from './worker-pool.js';
+import { WorkerPool } from './worker-pool.js';
 import { workerStartTimer } from './worker-start.js';
 
 /** The partial state graph is reported at geometrically growing sizes, so checking all partial graphs takes linear time. */
 const firstGraphSize = 100_000;
 const graphSizeGrowth = 8;
-
-/** When a worker's result is merged, hash table slots are prefetched for this many states at a time. */
-const mergeChunkStates = 128;
 
 const adoptedBatchStates = 128;
 
@@ -41,6 +38,8 @@ export interface Position {
 export class BreadthFirstSearch extends StateSearch {
   /** Delays the workers that have no explicit threshold. */
   holdsWorkers = false;
+  /** Set once the workers have been started. */
+  pool: WorkerPool | undefined;
   protected readonly pathBytesPerState: number = 1 / 4;
   readonly #options: SharedSearchOptions;
   #parents: ParentLinks = new ParentLinks();
@@ -53,14 +52,20 @@ export class BreadthFirstSearch extends StateSearch {
   readonly #costPerState = new CostPerState();
   #nextGraphSize = firstGraphSize;
   readonly #shouldStartWorkers = workerStartTimer();
-  /** Set once the workers have been started. */
-  #scheduler: Scheduler | undefined;
-  #deferred: DeferredChecks | undefined;
+  readonly #shareDeltas: ((threads: number) => SharedDeltas) | undefined;
+  #rounds: Rounds | undefined;
 
-  constructor(model: Engine, options: EngineExploreOptions, tlcRuntime: TlcRuntime) {
+  /** @param shareDeltas given if the engine replays learned deltas */
+  constructor(
+    model: Engine,
+    options: EngineExploreOptions,
+    tlcRuntime: TlcRuntime,
+    shareDeltas?: (threads: number) => SharedDeltas,
+  ) {
     super(model, options, tlcRuntime);
     this.#options = options;
     this.#recorder = options.steps === true ? new GraphRecorder() : undefined;
+    this.#shareDeltas = shareDeltas;
   }
 
   get queue(): number {
@@ -71,8 +76,9 @@ export class BreadthFirstSearch extends StateSearch {
     return this.#levelStarts[1] ?? this.seen.rows;
   }
 
-  get pool(): WorkerPool | undefined {
-    return this.#scheduler?.pool;
+  /** About how many of the generated states the workers have generated. */
+  get delegated(): number {
+    return this.#rounds?.delegated ?? 0;
   }
 
   override get progress(): ExplorationProgress {
@@ -136,10 +142,10 @@ export class BreadthFirstSearch extends StateSearch {
   }
 
   step(): SearchEnd | undefined {
+    if (this.pool?.failure !== undefined) return this.pool.failure;
     if (this.#next === this.#end) {
       this.#end = this.seen.rows;
       if (this.#next === this.#end) return 'complete';
-      if (this.depth === 0 && this.#deferred !== undefined) this.#deferred.initialRows = this.#end;
       const end = this.#reportPartialGraph();
       if (end !== undefined) return end;
       this.depth++;
@@ -148,25 +154,15 @@ export class BreadthFirstSearch extends StateSearch {
     if (this.depth === this.#options.maxDepth) return { reason: { type: 'limit' }, row: -1, generated: 0 };
     if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
     const failure = this.#expandBatch();
-    // States whose checks were deferred were found before this failure, so a violation in one of them takes precedence.
-    return failure === undefined || failure.counts !== undefined
-      ? failure
-      : (this.#deferred?.finish() ?? failure);
-  }
-
-  override reserve(count: number): SearchFailure | undefined {
-    // The initial states are generated in a single step, during which workers can check them.
-    return (this.depth === 0 ? this.#schedule(-1) : undefined) ?? super.reserve(count);
+    this.pool?.raiseWarnings(this.#next);
+    return failure;
   }
 
   add(entries: Int32Array, at: number): number {
     const row = this.seen.add(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
     const parent = entries[at + batchEntry.parent] as number;
     this.#recorder?.add(parent, row < 0 ? ~row : row);
-    if (row >= 0) {
-      this.#parents.add(parent);
-      this.#deferred?.add(row, this.generatedBefore + (entries[at + batchEntry.generated] as number));
-    }
+    if (row >= 0) this.#parents.add(parent);
     return row;
   }
 
@@ -174,18 +170,8 @@ export class BreadthFirstSearch extends StateSearch {
     this.#recorder?.add(parent, -1);
   }
 
-  /** Starts the workers once the search is large enough. */
-  startWorkersIfDue(): void {
-    const { threads } = this.#options;
-    if (this.#scheduler !== undefined || threads === undefined || threads.count < 2) return;
-    if (nodeProcess === undefined || this.tlcRuntime !== undefined) return;
-    const { worth: minStates } = threads;
-    if (
-      minStates === undefined
-        ? !this.holdsWorkers && this.#shouldStartWorkers((elapsedMs) => this.#remainingMs(elapsedMs))
-        : this.seen.rows >= minStates
-    )
-      this.#startWorkers(threads);
+  protected override grow(maxRows?: number): void {
+    this.seen.grow(maxRows, () => this.#rounds?.index(this.engine) === true);
   }
 
   protected rowsTo(row: number): readonly number[] {
@@ -209,39 +195,46 @@ export class BreadthFirstSearch extends StateSearch {
 
   /** A conservative estimate of the remaining time. Levels grow and then shrink, so a search whose levels are still growing is less than half done. */
   #remainingMs(elapsedMs: number): number {
-    if (this.depth === 0) return elapsedMs;
+    if (this.#next <= 0) return 0;
     const [previous, start] = [this.#levelStarts.at(-3), this.#levelStarts.at(-2) as number];
     const growth = previous === undefined ? 1 : (this.#end - start) / (start - previous);
     const rows = growth >= 1 ? this.seen.rows : Math.min(this.seen.rows, this.queue / (1 - growth));
-    return Math.max(rows, this.queue) * Math.min(this.#costPerState.msPerState, elapsedMs / this.#next);
+    // Most states that a limit allows are never expanded.
+    const untilLimit = (this.limit / this.seen.rows - 1) * this.#next;
+    return (
+      Math.min(Math.max(rows, this.queue), untilLimit) *
+      Math.min(this.#costPerState.msPerState, elapsedMs / this.#next)
+    );
   }
 
-  #startWorkers(threads: ThreadOptions): void {
-    const { engine, seen, checks } = this;
+  /** Starts the workers once the search is large enough. */
+  #startWorkersIfDue(): void {
+    const { threads } = this.#options;
+    if (this.pool !== undefined || threads === undefined || threads.count < 2) return;
+    if (nodeProcess === undefined || this.tlcRuntime !== undefined || !hasSharedKeys(this.engine)) return;
+    const { worth: minStates, count } = threads;
+    if (
+      minStates === undefined
+        ? !this.holdsWorkers && this.#shouldStartWorkers(count, (elapsedMs) => this.#remainingMs(elapsedMs))
+        : this.seen.rows >= minStates
+    )
+      this.#startWorkers(threads);
+  }
+
+  #startWorkers({ count, module, from }: ThreadOptions): void {
+    const { engine, seen, maxBytes } = this;
     const { check, steps = false } = this.#options;
-    const from =
-      engine.share === undefined ? threads.from : { ...(threads.from as object), joined: engine.share() };
-    const pool = new WorkerPool(
-      { ...threads, from },
-      { check, steps, reductions: reductionsOf(engine), maxBytes: this.maxBytes },
-      seen,
-    );
-    if ((this.depth === 0 ? checks.initial : checks.always).length > 0) {
-      this.#deferred = new DeferredChecks(seen, () => this.checks, pool);
-      if (this.depth > 0) this.#deferred.initialRows = 0;
-      this.defersChecks = true;
-    }
-    this.#scheduler = new Scheduler(
-      pool,
-      seen,
-      this.#deferred,
-      hasSharedKeys(engine) ? this.#costPerState : undefined,
-    );
-  }
-
-  #schedule(next: number): SearchFailure | undefined {
-    this.startWorkersIfDue();
-    return this.#scheduler?.advance(next, this.#end);
+    const setup = {
+      module,
+      from: engine.share === undefined ? from : { ...(from as object), joined: engine.share() },
+      deltas: this.#shareDeltas?.(count),
+      reductions: reductionsOf(engine),
+      check,
+      steps,
+      maxBytes,
+    };
+    this.pool = new WorkerPool(count - 1, setup, seen);
+    this.#rounds = new Rounds(this.pool, seen, setup, this.#costPerState);
   }
 
   #reportPartialGraph(): SearchEnd | undefined {
@@ -251,30 +244,24 @@ export class BreadthFirstSearch extends StateSearch {
     // The initial states alone have no steps yet.
     if (this.depth === 0) return undefined;
     this.#nextGraphSize = seen.rows * graphSizeGrowth;
-    const failure = this.#deferred?.finish();
-    if (failure !== undefined) return failure;
     return this.#options.onPartialGraph?.(this.#recorder.graph(this.engine, seen)) === false
       ? 'cancelled'
       : undefined;
   }
 
-  /** Expands the next batch of rows, or merges a worker's result for it. */
+  /** Expands the next batch of rows, or does a part of a round. */
   #expandBatch(): SearchFailure | undefined {
     const from = this.#next;
     if (from < 0) return this.#expandTo(0);
-    const failure = this.#schedule(from);
-    if (failure !== undefined) return failure;
-    const task = this.#scheduler?.takeExpansion(from);
-    if (task === undefined) {
-      const end = this.#scheduler?.batchEnd(from, this.#costPerState) ?? from + this.#costPerState.batchSize;
-      return end === from ? this.#deferred?.acceptNext() : this.#expandTo(Math.min(end, this.#end));
-    }
-    this.pool?.waitFor(task, 2 * (task.end - from) * this.#costPerState.msPerState);
-    const result = acceptResult(task);
-    if (result === undefined) return this.#expandTo(task.end);
-    this.#next = task.end;
-    this.addActionSteps(result.actionSteps ?? []);
-    return this.#merge(result);
+    this.#startWorkersIfDue();
+    if (this.#options.threads?.worth === 0 && this.pool?.waitForStart() === false) return undefined;
+    const rounds = this.#rounds;
+    const chunk = rounds?.advance(this.engine, from, this.#end) ?? 'alone';
+    if (chunk === 'pending') return undefined;
+    if (chunk === 'alone') return this.#expandTo(Math.min(from + this.#costPerState.batchSize, this.#end));
+    if (this.#commit(rounds as Rounds, chunk)) return undefined;
+    rounds?.abandon();
+    return this.#expandTo(chunk.end);
   }
 
   #expandTo(end: number): SearchFailure | undefined {
@@ -282,43 +269,19 @@ export class BreadthFirstSearch extends StateSearch {
     const startedAt = performance.now();
     this.#next = end;
     const failure = this.expand(from, end);
-    if (from >= 0) this.#costPerState.record({ kind: 'expand', from, end }, performance.now() - startedAt);
+    if (from >= 0) this.#costPerState.record(end - from, performance.now() - startedAt);
     return failure;
   }
 
-  /** Inserts the successors that a worker found. The worker has already applied the constraints and checked the action properties. */
-  #merge({ generated = 0, entries = new Int32Array(), steps }: TaskResult): SearchFailure | undefined {
-    const { seen, limit } = this;
-    const width = batchEntry.row + seen.layout.stride;
+  /** @returns false if the search may end within the chunk */
+  #commit(rounds: Rounds, { end, region, states }: Chunk): boolean {
     this.engine.catchUp?.();
-    const outOfMemory = this.reserve(entries.length / width);
-    if (outOfMemory !== undefined) return outOfMemory;
-    let step = 0;
-    for (let at = 0, fetched = 0; at < entries.length; at += width) {
-      if (at === fetched)
-        for (
-          const end = Math.min(at + mergeChunkStates * width, entries.length);
-          fetched < end;
-          fetched += width
-        )
-          seen.prefetch(entries[fetched] as number);
-      if (steps !== undefined) step = this.#recordKnownSteps(steps, step) + 2;
-      if (this.add(entries, at) >= limit) {
-        const failure = failureAt(seen, entries, at);
-        this.generatedBefore += failure.generated;
-        return { ...failure, reason: { type: 'limit' } };
-      }
-    }
-    if (steps !== undefined) this.#recordKnownSteps(steps, step);
+    if (region === undefined || this.seen.rows + states > this.limit || this.reserve(states) !== undefined)
+      return false;
+    const { generated, actionSteps } = rounds.commit(region, this.#parents, this.#recorder);
     this.generatedBefore += generated;
-    return undefined;
-  }
-
-  /** Records a worker's steps in the graph, stopping at the first step that leads to an unseen state. @returns the index of that step */
-  #recordKnownSteps(steps: Int32Array, from: number): number {
-    let at = from;
-    for (; at < steps.length && steps[at + 1] !== stepTarget.unseen; at += 2)
-      this.#recorder?.add(steps[at] as number, steps[at + 1] as number);
-    return at;
+    this.addActionSteps(actionSteps);
+    this.#next = end;
+    return true;
   }
 }

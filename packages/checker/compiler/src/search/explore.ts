@@ -5,15 +5,15 @@ import { Bailout } from '../deltas/bailout.js';
 import { modelForDeltas } from '../deltas/eligibility.js';
 import { EvidencePolicy, forcedPolicy } from '../deltas/policy.js';
 import { type Engine, RestartSearch } from '../engine.js';
+import { isStressTest } from '../platform.js';
 import { collectWarnings, type InContext } from '../values/context.js';
 import { charged } from './beside-walks.js';
 import { BreadthFirstSearch } from './breadth-first.js';
-import { runTimeSliced, waitUntil, withTimeLimit } from './deadline.js';
+import { runTimeSliced, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
-import { checkAssumptions } from './failure.js';
-import { heapLimit } from './memory.js';
+import { checkAssumptions, outOfMemory } from './failure.js';
 import { reductionsOf, withReductionsOf } from './state-keys.js';
-import { outOfMemory, type SearchEnd, type StateSearch } from './state-search.js';
+import type { SearchEnd, StateSearch } from './state-search.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { Ending, EngineExploration, EngineExploreOptions } from './types.js';
 
@@ -23,8 +23,7 @@ import type { Ending, EngineExploration, EngineExploreOptions } from './types.js
  * It stops at the first violation, with a shortest counterexample unless `depthFirst` is set. It does not check liveness or postconditions, and `_POSSIBLE` does not affect `ending`; `checkModel`
  * in `@synod/explorer` does.
  *
- * The result is the same with any number of threads, because the main thread merges the workers' results in single-threaded
- * order.
+ * The result is the same with any number of threads, because new states are numbered in single-threaded order.
  *
  * @throws any exception other than an evaluation error, which is reported in `ending`
  */
@@ -72,17 +71,21 @@ export async function exploreEngine(
         search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime, adaptive)
       );
     };
-    for (let createEngine = engine.forSearch; ;) {
-      try {
-        return withFurthestCounts(
-          (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled },
-          adaptive,
-        );
-      } catch (error) {
-        if (error instanceof RestartSearch) createEngine = error.engine;
-        else if (error instanceof Bailout) inContext(() => adaptive?.bailOut(error));
-        else throw error;
+    try {
+      for (let createEngine = engine.forSearch; ;) {
+        try {
+          return withFurthestCounts(
+            (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled },
+            adaptive,
+          );
+        } catch (error) {
+          if (error instanceof RestartSearch) createEngine = error.engine;
+          else if (error instanceof Bailout) inContext(() => adaptive?.bailOut(error));
+          else throw error;
+        }
       }
+    } finally {
+      await adaptive?.endWorkers();
     }
   });
 }
@@ -104,7 +107,6 @@ function withFurthestCounts(
   return {
     ...result,
     ...counts,
-    threads: result.threads,
     ...(result.actionSteps && { actionSteps: Array.from(actionSteps) }),
     usedLearnedDeltas: true,
   };
@@ -117,9 +119,9 @@ function withoutStates(ending: Ending): EngineExploration {
 }
 
 /** Above this many states, memoization saves more time than it takes to set up. */
-const smallModelStates = 300;
+const smallModelStates = isStressTest ? 0 : 300;
 
-/** A task takes about a millisecond, unless one evaluation is slow. */
+/** A chunk takes about a millisecond, unless one evaluation is slow. */
 const drainAfterCancelMs = 200;
 
 /** Whether the search found something wrong with the model, and so returns no graph. */
@@ -159,9 +161,6 @@ async function runSearch(
   adaptive: AdaptiveSearch | undefined,
 ): Promise<EngineExploration> {
   const parallel = run instanceof BreadthFirstSearch ? run : undefined;
-  const requireWorkers = (): void => {
-    if (parallel?.pool?.failure !== undefined) throw parallel.pool.failure.error;
-  };
   const afterSlice = (): void => {
     const furthest = adaptive?.furthest;
     const {
@@ -173,14 +172,8 @@ async function runSearch(
       bytes = 0,
     } = furthest !== undefined && furthest.generated > run.generated ? furthest : run.progress;
     if (depth > 0) options.onProgress?.({ distinct, generated, depth, queue, threads, bytes });
-    requireWorkers();
   };
   try {
-    if (adaptive?.isHandingOver !== true) parallel?.startWorkersIfDue();
-    let hasStarted = parallel?.pool === undefined;
-    void parallel?.pool?.started.then(() => (hasStarted = true));
-    if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
-    requireWorkers();
     const step = (): SearchEnd | undefined =>
       adaptive && parallel
         ? adaptive.step(parallel)
@@ -191,13 +184,13 @@ async function runSearch(
     const witnessed = end === 'complete' ? await findWitnesses(finished, possible, options) : undefined;
     const result = (last: SearchEnd): EngineExploration => ({
       ...finished.result(last),
-      ...(finished !== run && { usedLearnedDeltas: true, threads: 1 + (parallel?.pool?.size ?? 0) }),
+      ...(finished !== run && { usedLearnedDeltas: true }),
       ...(typeof witnessed === 'object' && { witnessed }),
       ...(possible.size > 0 && { possible }),
     });
     if (options.steps !== true || isFailure(end)) return result(end);
     // Let the workers finish: the returned state graph still uses the engine, and a worker that is terminated
-    // mid-task could leave the engine locked.
+    // in a chunk could leave the engine locked.
     const isDrained = await parallel?.pool?.drain(
       end === 'cancelled' ? { deadline: performance.now() + drainAfterCancelMs } : options,
     );
@@ -206,10 +199,7 @@ async function runSearch(
     );
   } catch (error) {
     if (!isOutOfMemory(error)) throw error;
-    const isHeapFull = (error as { code?: unknown }).code === 'ERR_WORKER_OUT_OF_MEMORY';
-    return run.result(
-      outOfMemory(isHeapFull ? { kind: 'heap', bytes: heapLimit() } : { kind: 'allocation' }),
-    );
+    return run.result(outOfMemory({ kind: 'allocation' }));
   } finally {
     await parallel?.pool?.terminate();
   }

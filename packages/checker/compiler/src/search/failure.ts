@@ -22,8 +22,10 @@ export interface SearchFailure {
   readonly state?: Int32Array | undefined;
   /** The number of states generated since {@link Expander.expand} was called. */
   readonly generated: number;
-  /** If the state was checked later than it was found: the search's totals at the time it was found. They replace `generated`. */
-  readonly counts?: { readonly distinct: number; readonly generated: number };
+}
+
+export function outOfMemory(limit: MemoryLimit): SearchFailure {
+  return { reason: { type: 'memory', limit }, row: -1, generated: 0 };
 }
 
 /**

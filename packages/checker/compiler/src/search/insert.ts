@@ -16,8 +16,6 @@ export type InsertAndCheck = (entries: Int32Array, end: number) => SearchFailure
 
 /** Receives generated states. */
 export interface StateSink {
-  /** Whether new states are checked later. Otherwise they are checked as they are added. */
-  readonly defersChecks: boolean;
   /** The maximum number of states. */
   readonly limit: number;
   /** Reserves capacity for this many more states. Returns a failure if the search cannot continue. */
@@ -31,7 +29,7 @@ export interface StateSink {
 }
 
 /** The fields of a `SearchFailure`, except `reason`, for the state at offset `at` of a batch. */
-export function failureAt({ layout }: Rows, entries: Int32Array, at: number): Omit<SearchFailure, 'reason'> {
+function failureAt({ layout }: Rows, entries: Int32Array, at: number): Omit<SearchFailure, 'reason'> {
   return {
     row: entries[at + batchEntry.parent] as number,
     state: entries.slice(at + batchEntry.row + layout.stateAt, at + batchEntry.row + layout.stride),
@@ -62,7 +60,7 @@ export function createInserter(seen: Rows, checks: Checks, sink: StateSink): Ins
     const outOfMemory = sink.reserve(end / width);
     if (outOfMemory !== undefined) return outOfMemory;
     for (let i = 0; i < end; i += width) seen.prefetch(entries[i] as number);
-    const { defersChecks, limit } = sink;
+    const { limit } = sink;
     let at = 0;
     try {
       for (; at < end; at += width) {
@@ -72,7 +70,7 @@ export function createInserter(seen: Rows, checks: Checks, sink: StateSink): Ins
         let needsCheck = true;
         if (!isConstrained || satisfiesConstraints(parent, entries, toAt)) {
           row = sink.add(entries, at);
-          needsCheck = row >= 0 && !defersChecks;
+          needsCheck = row >= 0;
         } else sink.exclude(parent);
         let reason: CheckViolation | GoalReached | undefined;
         if (needsCheck) reason = firstViolation(parent < 0 ? initial : always, entries, toAt);

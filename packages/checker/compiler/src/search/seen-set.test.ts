@@ -49,9 +49,13 @@ describe('the seen set', () => {
     const seen = new SeenSet(layout);
     const other = new SeenSet(layout, seen.memory);
     add(seen, [3, 4]);
+    // Nothing orders the reads of a row that it has not been told of.
+    expect(find(other, [3, 4])).toBeLessThan(0);
+    other.rows = 1;
     expect([find(other, [3, 4]), find(other, [4, 3]) < 0]).toEqual([0, true]);
     seen.grow();
     add(seen, [5, 6]);
+    other.rows = 2;
     expect([find(other, [3, 4]), find(other, [5, 6]) < 0]).toEqual([0, true]);
     other.attach(seen.memory);
     expect([find(other, [3, 4]), find(other, [5, 6])]).toEqual([0, 1]);

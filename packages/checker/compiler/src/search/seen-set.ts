@@ -1,4 +1,4 @@
-import { SharedMemory } from '../platform.js';
+import { isStressTest, SharedMemory } from '../platform.js';
 import { compileFactory, unrolledHash } from '../unroll.js';
 
 /**
@@ -9,11 +9,11 @@ import { compileFactory, unrolledHash } from '../unroll.js';
  * SYMMETRY). Rows are stored in segments, so growing copies nothing. Each hash table slot holds a row number in its low
  * bits and the high bits of the hash as a tag, so a lookup rarely reads a row that does not match.
  *
- * Only one thread inserts. Others may look states up concurrently, and may miss the newest.
+ * Only one thread inserts. Others may look states up concurrently, among the rows that it has told them of.
  */
 export class SeenSet {
   readonly layout: RowLayout;
-  /** The number of states. Only the inserting thread keeps it up to date. */
+  /** The number of states. In another thread: the number of those whose rows it may read. */
   rows = 0;
   /** The number of states that fit without growing. */
   capacity = 0;
@@ -51,13 +51,20 @@ export class SeenSet {
     return {
       slots: this.#slots.buffer as SharedArrayBuffer,
       segments: this.#segments.map(({ buffer }) => buffer as SharedArrayBuffer),
+      external: this.#external?.memory,
     };
+  }
+
+  /** Increases whenever {@link memory} changes. */
+  get version(): number {
+    return this.#slots.length + (this.#external?.memory.length ?? 0);
   }
 
   /** Switches to the memory of another thread's set, after that set has grown. */
   attach(memory: SeenSetMemory): void {
     this.#segments = memory.segments.map((buffer) => new Int32Array(buffer));
     this.#setSlots(new Int32Array(memory.slots));
+    this.#external?.attach(memory.external ?? []);
   }
 
   /** The segment that holds a row. */
@@ -85,8 +92,10 @@ export class SeenSet {
     const mask = this.#mask;
     let slot = hash & mask;
     for (let entry = slots[slot] as number; entry !== 0; entry = slots[slot] as number) {
-      if (((entry ^ hash) & ~mask) === 0 && this.#hasKey((entry & mask) - 1, source, at))
-        return (entry & mask) - 1;
+      if (((entry ^ hash) & ~mask) === 0) {
+        const row = (entry & mask) - 1;
+        if (row < this.rows && this.isSame(this.segment(row), this.start(row), source, at)) return row;
+      }
       slot = (slot + 1) & mask;
     }
     return ~slot;
@@ -96,37 +105,67 @@ export class SeenSet {
   add(source: Int32Array, at: number, hash: number): number {
     const lookup = this.find(source, at, hash);
     if (lookup >= 0) return ~lookup;
-    const row = this.rows++;
-    const segment = this.segment(row);
-    const start = this.start(row);
-    const { stride } = this.layout;
-    for (let i = 0; i < stride; i++) segment[start + i] = source[at + i] as number;
-    this.#external?.keep(segment, start);
-    // The atomic store publishes the slot only after the row has been written.
-    Atomics.store(this.#slots, ~lookup, (hash & ~this.#mask) | (row + 1));
+    const row = this.#store(source, at, hash, ~lookup);
+    this.#external?.keep(this.segment(row), this.start(row));
     return row;
   }
 
-  /** Doubles the capacity, up to `maxRows`. Other threads keep reading the old slots until they reattach. */
-  grow(maxRows?: number): void {
+  /** Inserts a state that is known to be new, and whose external state is stored. @returns its row */
+  append(source: Int32Array, at: number, hash: number): number {
+    let slot = hash & this.#mask;
+    while (this.#slots[slot] !== 0) slot = (slot + 1) & this.#mask;
+    return this.#store(source, at, hash, slot);
+  }
+
+  /** Whether a stored row has the state of a new one. */
+  isSame(stored: Int32Array, storedAt: number, source: Int32Array, at: number): boolean {
+    const { keyWidth } = this.layout;
+    for (let i = 0; i < keyWidth; i++) if (stored[storedAt + i] !== source[at + i]) return false;
+    return this.#external === undefined || this.#external.isSame(stored, storedAt, source, at);
+  }
+
+  /**
+   * Doubles the capacity, up to `maxRows`. Other threads keep reading the old slots until they reattach.
+   *
+   * @param indexTogether lets all threads fill the new table, unless it returns false
+   */
+  grow(maxRows?: number, indexTogether?: () => boolean): void {
     this.#reserve(this.#slots.length * 2, maxRows);
+    if (indexTogether?.() !== true) this.index(0, this.rows, false);
+  }
+
+  /** Enters rows into the hash table, unless they are in it. @param isShared whether other threads do so too */
+  index(first: number, end: number, isShared: boolean): void {
     const { keyWidth } = this.layout;
     const slots = this.#slots;
     const mask = this.#mask;
     // Rows are hashed in batches, so that the cache misses of their slots overlap.
     const hashes = new Int32Array(128);
-    for (let from = 0; from < this.rows; from += hashes.length) {
-      const count = Math.min(hashes.length, this.rows - from);
+    for (let from = first; from < end; from += hashes.length) {
+      const count = Math.min(hashes.length, end - from);
       for (let i = 0; i < count; i++)
         hashes[i] = hashOf(this.segment(from + i), this.start(from + i), keyWidth);
       for (let i = 0; i < count; i++) this.prefetch(hashes[i] as number);
       for (let i = 0; i < count; i++) {
         const hash = hashes[i] as number;
-        let slot = hash & mask;
-        while (slots[slot] !== 0) slot = (slot + 1) & mask;
-        slots[slot] = (hash & ~mask) | (from + i + 1);
+        const entry = (hash & ~mask) | (from + i + 1);
+        for (let slot = hash & mask, found; (found = slots[slot]) !== entry;) {
+          if (found !== 0) slot = (slot + 1) & mask;
+          else if (isShared) Atomics.compareExchange(slots, slot, 0, entry);
+          else slots[slot] = entry;
+        }
       }
     }
+  }
+
+  #store(source: Int32Array, at: number, hash: number, slot: number): number {
+    const row = this.rows++;
+    const segment = this.segment(row);
+    const start = this.start(row);
+    const { stride } = this.layout;
+    for (let i = 0; i < stride; i++) segment[start + i] = source[at + i] as number;
+    this.#slots[slot] = (hash & ~this.#mask) | (row + 1);
+    return row;
   }
 
   #reserve(slots: number, maxRows = Number.POSITIVE_INFINITY): void {
@@ -143,14 +182,6 @@ export class SeenSet {
     this.#slots = slots;
     this.#mask = slots.length - 1;
     this.capacity = Math.floor(slots.length * maxLoadFactor);
-  }
-
-  #hasKey(row: number, source: Int32Array, at: number): boolean {
-    const segment = this.segment(row);
-    const start = this.start(row);
-    const { keyWidth } = this.layout;
-    for (let i = 0; i < keyWidth; i++) if (segment[start + i] !== source[at + i]) return false;
-    return this.#external === undefined || this.#external.isSame(segment, start, source, at);
   }
 }
 
@@ -172,16 +203,22 @@ export interface ExternalStates {
   isSame(stored: Int32Array, storedAt: number, row: Int32Array, at: number): boolean;
   /** Stores the state of a row that has just been added. It may change the reference. */
   keep(row: Int32Array, at: number): void;
+  /** The arrays that hold the states. The list only grows, and only in the main thread. */
+  readonly memory: readonly ArrayBufferView[];
+  attach(memory: readonly ArrayBufferView[]): void;
+  /** Adds enough memory for a round. */
+  reserveForThreads(threads: number): void;
 }
 
 /** The memory of a seen set. It can be sent to other threads, which attach to it. */
 export interface SeenSetMemory {
   readonly slots: SharedArrayBuffer;
   readonly segments: readonly SharedArrayBuffer[];
+  readonly external: ExternalStates['memory'] | undefined;
 }
 
 /** Enough for 430,000 states, which covers most searches. Untouched memory costs nothing. */
-const initialSlots = 1 << 19;
+const initialSlots = isStressTest ? 1 << 4 : 1 << 19;
 /** A high load factor is acceptable, because probing rarely reads a row. */
 const maxLoadFactor = 5 / 6;
 const segmentBits = 16;

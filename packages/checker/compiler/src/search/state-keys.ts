@@ -43,7 +43,9 @@ function withSeparateKey(keyWidth: number, width: number): RowLayout {
  * Whether all threads compute the same key for a state. With both a VIEW and a SYMMETRY they may not, because the
  * representative of an orbit is then the member that was found first.
  */
-export function hasSharedKeys({ view, viewWord, representative, viewRepresentative }: Engine): boolean {
+export function hasSharedKeys(engine: Engine | KeyedEngine): boolean {
+  if ('keys' in engine) return true;
+  const { view, viewWord, representative, viewRepresentative } = engine;
   const dependsOnOrder = representative !== undefined && viewRepresentative === undefined;
   return view === undefined || (viewWord !== undefined && !dependsOnOrder);
 }

@@ -1,10 +1,10 @@
 import type { Engine } from '../engine.js';
 import { CacheBudget } from './cache-budget.js';
-import { type CheckOptions, type Checks, selectChecks } from './checks.js';
+import { type CheckOptions, selectChecks } from './checks.js';
 import { createExpander, type Expander } from './expand.js';
-import { outcomeOf, type SearchFailure } from './failure.js';
+import { outcomeOf, outOfMemory, type SearchFailure } from './failure.js';
 import type { StateSink } from './insert.js';
-import { heapLimit, heapMonitor, type MemoryLimit, machineMemory } from './memory.js';
+import { heapLimit, heapMonitor, machineMemory } from './memory.js';
 import { seekPossibilities } from './possibilities.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys } from './state-keys.js';
@@ -13,10 +13,6 @@ import type { EngineExploration, EngineExploreOptions, ExplorationProgress, Path
 import { WitnessSearch } from './witnesses.js';
 
 export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
-
-export function outOfMemory(limit: MemoryLimit): SearchFailure {
-  return { reason: { type: 'memory', limit }, row: -1, generated: 0 };
-}
 
 /** Finds up to `count` of the states with the highest score. */
 type HighestScoring = NonNullable<EngineExploration['highest']>;
@@ -29,11 +25,9 @@ export abstract class StateSearch implements StateSink {
   readonly seen: SeenSet;
   readonly limit: number;
   witnesses: WitnessSearch | undefined;
-  defersChecks = false;
   /** The level that is being expanded. The initial states are level 1. */
   depth = 0;
   engine: Engine;
-  protected checks: Checks;
   /** Set if the model has side effects, in which case rows are expanded one at a time. */
   protected readonly tlcRuntime: TlcRuntime | undefined;
   /** The number of states generated before the current batch. */
@@ -60,13 +54,18 @@ export abstract class StateSearch implements StateSink {
     this.witnesses =
       model.probes && options.check?.properties !== false ? this.#witnessSearch(model) : undefined;
     const checks = selectChecks(this.engine, options.check);
-    this.checks = this.witnesses?.observing(checks) ?? checks;
     // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
     this.limit = Math.min(options.limit ?? Number.POSITIVE_INFINITY, 2 ** 31 - 1);
     this.maxBytes = options.memory ?? machineMemory() / 2;
     this.#cacheBudget = new CacheBudget(this.maxBytes, options.steps);
     this.#checkOptions = options.check;
-    this.#expander = createExpander(this.engine, this.seen, keys.write, this.checks, this);
+    this.#expander = createExpander(
+      this.engine,
+      this.seen,
+      keys.write,
+      this.witnesses?.observing(checks) ?? checks,
+      this,
+    );
   }
 
   /** The number of states that have been found but not expanded. */
@@ -104,7 +103,7 @@ export abstract class StateSearch implements StateSink {
       return outOfMemory({ kind: 'heap', bytes: heapLimit() });
     while (seen.rows + count > seen.capacity) {
       if (seen.bytesAfterGrowing > this.maxBytes) return this.#growToLimit(seen.rows + count);
-      seen.grow();
+      this.grow();
     }
     return undefined;
   }
@@ -117,8 +116,12 @@ export abstract class StateSearch implements StateSink {
     const neededBytes = tableBytes + rows * rowBytes;
     if (neededBytes > maxBytes) return outOfMemory({ kind: 'states', bytes: maxBytes, neededBytes });
     const maxRows = Math.floor((maxBytes - tableBytes) / rowBytes);
-    while (rows > seen.capacity) seen.grow(maxRows);
+    while (rows > seen.capacity) this.grow(maxRows);
     return undefined;
+  }
+
+  protected grow(maxRows?: number): void {
+    this.seen.grow(maxRows);
   }
 
   /** Call it between steps. It empties the engine's caches if they are too large, and fails if the stored values are. */
@@ -134,7 +137,6 @@ export abstract class StateSearch implements StateSink {
     const expander = createExpander(engine, seen, stateKeys(engine).write, checks, this);
     expander.actionSteps.set(this.#expander.actionSteps);
     this.engine = engine;
-    this.checks = checks;
     this.#expander = expander;
     this.witnesses &&= this.#witnessSearch(engine);
     return undefined;
@@ -154,8 +156,8 @@ export abstract class StateSearch implements StateSink {
   result(end: SearchEnd): EngineExploration {
     const { seen, tlcRuntime, engine } = this;
     const { hasBehaviour, uncounted = [] } = engine;
-    const counts = typeof end === 'string' ? undefined : end.counts;
-    const { distinct, generated } = counts ?? { distinct: seen.rows, generated: this.generated };
+    const { generated } = this;
+    const distinct = seen.rows;
     const ending = typeof end === 'string' ? { type: end } : outcomeOf(engine, end, this.#pathTo(end.row));
     const deepest = this.deepestRow(distinct);
     const lastLevel = deepest < 0 ? 0 : this.levelOf(deepest);

@@ -164,7 +164,7 @@ export interface ThreadOptions {
   readonly from: unknown;
   /**
    * The threshold, in distinct states, at which the workers start. By default they start once the estimated remaining time
-   * is long enough to repay their warm-up. With 0, the search does not begin until they are ready.
+   * is long enough to repay their warm-up. With 0, no state is expanded until they are ready.
    */
   readonly worth?: number;
 }

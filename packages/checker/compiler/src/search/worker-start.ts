@@ -10,13 +10,13 @@ const intervalMs = 20;
  * fills its own memo tables. On a machine with few cores that slows down the main thread, so workers pay off
  * only if the rest of the search takes longer than the warm-up.
  *
- * @returns a function that takes an estimator of the remaining time, and returns whether to start the workers
+ * @returns a function that takes the number of threads and an estimator of the remaining time, and returns whether to start the workers
  */
-export function workerStartTimer(): (remainingMs: (elapsedMs: number) => number) => boolean {
+export function workerStartTimer(): (threads: number, remainingMs: (elapsedMs: number) => number) => boolean {
   const startedAt = performance.now();
   const startUsage = nodeProcess?.cpuUsage();
   let checkedAt = startedAt;
-  return (remainingMs) => {
+  return (threads, remainingMs) => {
     const now = performance.now();
     if (nodeProcess === undefined || now - checkedAt < intervalMs) return false;
     checkedAt = now;
@@ -25,6 +25,9 @@ export function workerStartTimer(): (remainingMs: (elapsedMs: number) => number)
     // about the same amount of time.
     const compileMs = Math.max(0, nodeProcess.cpuUsage(startUsage).user / 1000 - elapsedMs);
     // The first estimates come from code that is not optimized yet, and are far too high.
-    return elapsedMs >= loadMs && remainingMs(elapsedMs) > 2.5 * (loadMs + compileMs);
+    return (
+      elapsedMs >= loadMs &&
+      remainingMs(elapsedMs) > loadMs + (1.5 * loadMs + 2.5 * compileMs) / (threads - 1)
+    );
   };
 }

@@ -71,7 +71,6 @@ export class Stepper {
     const checks = selectChecks(runtime?.engineFor(engine) ?? engine, check);
     this.#expander = createExpander(unreduced, rows, undefined, checks, {
       add,
-      defersChecks: false,
       limit: Number.POSITIVE_INFINITY,
       reserve: () => undefined,
       exclude: () => undefined,
