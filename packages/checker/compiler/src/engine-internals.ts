@@ -3,6 +3,7 @@ import type { Engine } from './engine.js';
 import type { EngineHeap } from './engine-heap.js';
 import type { Lowered } from './ir/model.js';
 import type { Memoizer } from './memo/memoizer.js';
+import type { SharedListsMemory } from './memo/shared-lists.js';
 import type { MemoTable } from './memo/table.js';
 import type { ConcreteValue } from './values/types.js';
 
@@ -25,6 +26,8 @@ interface Capabilities {
   readonly heap?: EngineHeap;
   /** How often a memoizing engine has evaluated an action. */
   readonly misses?: () => number;
+  /** Lets a memoizing engine exchange successors with the other threads of a search. */
+  readonly shareLists?: (memory: SharedListsMemory) => void;
   /** The source from which learned deltas compile the model again. */
   readonly model?: { readonly lowered: Lowered; readonly plain: Engine };
   readonly walks?: WalkSupport;

@@ -40,7 +40,8 @@ async function explore(cfg: string, threadCount: number | 'plain', options: Engi
   const count = threadCount === 'plain' ? 1 : threadCount;
   const threads = { ...model.threads(count), worth: 0 };
   const result = await exploreEngine(model.engine, { ...options, threads });
-  expect(result.threads).toBe(count);
+  // No worker starts before the initial states have passed.
+  expect(result.threads).toBe(result.depth > 1 ? count : 1);
   const { ending, distinct, generated, depth, warnings } = result;
   return { ending, distinct, generated, depth, ...(warnings && { warnings }) };
 }

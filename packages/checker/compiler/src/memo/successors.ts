@@ -2,9 +2,12 @@ import { ensureCapacity } from '@synod/spec/internal';
 import type { Emit } from '../engine.js';
 import type { MemoTable } from '../memo/table.js';
 import { compileFactory, unroll } from '../unroll.js';
+import { evaluationContext } from '../values/context.js';
 import { maskedWord } from '../values/intern-table.js';
 import { createGuardFilters, type Guard, type GuardFilter, type GuardTable } from './guards.js';
 import type { Memoizer, ReadSet } from './memoizer.js';
+import type { SharedLists } from './shared-lists.js';
+import type { SharedValues } from './shared-values.js';
 import { LayoutOverflow, speculate } from './state-layout.js';
 
 /** Generates the successors for one disjunct of the next-state relation, with some of its parameters fixed. */
@@ -21,6 +24,8 @@ export interface Leaf {
 
 /** Leaves with the same read set. One lookup in `table` gives the successors of all its segments. */
 interface Group {
+  /** The same in all threads. */
+  readonly id: number;
   readonly table: MemoTable;
   readonly segments: Segment[];
   readonly filter: GuardFilter | undefined;
@@ -50,6 +55,8 @@ export class MemoizedSuccessors {
   multiplicity = 1;
   /** How often a leaf has been evaluated. */
   misses = 0;
+  /** Set in a parallel search. */
+  shared: { readonly lists: SharedLists; readonly values: SharedValues } | undefined;
   readonly #memoizer: Memoizer;
   readonly #groups: readonly Group[];
   readonly #guardTables: readonly GuardTable[];
@@ -65,6 +72,8 @@ export class MemoizedSuccessors {
   /** While a group is evaluated: the mask of its table, and the offset of the current segment's first entry. */
   readonly #mask: Int32Array;
   #firstEntry = 0;
+  /** The number of a label, unlike that of an action's path, differs among threads. */
+  #hasLabels = false;
 
   /** @param rarelyHit that of the engine which this one replaces */
   constructor(memoizer: Memoizer, leaves: readonly Leaf[], rarelyHit: readonly boolean[] = []) {
@@ -84,7 +93,7 @@ export class MemoizedSuccessors {
       );
       // Each state is expanded once, so such a table would never have a hit.
       table.isDisabled = memoizer.isKeyedByState(table) || rarelyHit[index] === true;
-      const group = { table, segments: [], filter, start: notMemoized };
+      const group = { id: index, table, segments: [], filter, start: notMemoized };
       for (const leaf of items) groupOf.set(leaf, group);
       return group;
     });
@@ -137,16 +146,46 @@ export class MemoizedSuccessors {
    *
    * @returns the list offset, or a sentinel
    */
-  #memoize({ table, segments }: Group, states: Int32Array, at: number): number {
+  #memoize(group: Group, states: Int32Array, at: number): number {
+    const { table } = group;
+    this.shared?.values.catchUp();
     const maskedState = this.#memoizer.masked(table, states, at);
     // Copy the mask, because it may widen when a successor introduces a new set element.
     for (let i = 0; i < maskedState.length; i++) this.#mask[i] = table.mask[i] as number;
     const end = this.#end;
-    const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
+    const start = this.#copyList(group, maskedState) ?? this.#evaluateList(group, maskedState);
     if (start < 0) this.#end = end;
     this.#memoizer.usage.bytes += 4 * (this.#end - end);
     table.set(states, at, start);
     if (table.isDisabled && this.prefersUnpacked) throw new LayoutOverflow(() => new Map());
+    return start;
+  }
+
+  #evaluateList({ id, segments }: Group, maskedState: Int32Array): number {
+    const end = this.#end;
+    const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
+    // A thread that copies a list does not raise its warnings.
+    if (start !== notMemoized && !this.#hasLabels && !evaluationContext.warnings?.size)
+      this.shared?.lists.add(id, maskedState, this.#lists, end, this.#end);
+    return start;
+  }
+
+  /** Appends the list that another thread has evaluated, if there is one. */
+  #copyList({ id, segments }: Group, maskedState: Int32Array): number | undefined {
+    const { shared } = this;
+    const from = shared?.lists.find(id, maskedState) ?? 0;
+    // Like an old entry of the own table, a list is valid only if this thread knows all elements that its maker knew.
+    if (shared === undefined || from === 0 || shared.values.isBehind) return undefined;
+    const { entries } = shared.lists;
+    const entryWords = (entries[from + segments.length] as number) - (entries[from] as number);
+    if (entryWords === 0) return noSuccessors;
+    const start = this.#end;
+    const firstEntry = start + segments.length + 1;
+    const shift = firstEntry - (entries[from] as number);
+    this.#end = firstEntry + entryWords;
+    const lists = (this.#lists = ensureCapacity(this.#lists, this.#end));
+    for (let at = start; at < this.#end; at++)
+      lists[at] = (entries[from + at - start] as number) + (at < firstEntry ? shift : 0);
     return start;
   }
 
@@ -172,6 +211,7 @@ export class MemoizedSuccessors {
     const previous = entry - this.#entrySize;
     const lists = (this.#lists = ensureCapacity(this.#lists, entry + this.#entrySize));
     lists[entry] = label;
+    this.#hasLabels ||= label >= 0;
     lists[entry + 1] = 1;
     for (let i = 0; i < width; i++) {
       const unchanged = unchangedBits(out[i] as number, bits[i] as number, this.#mask[i] as number);

@@ -153,9 +153,7 @@ export class BreadthFirstSearch extends StateSearch {
     }
     if (this.depth === this.#options.maxDepth) return { reason: { type: 'limit' }, row: -1, generated: 0 };
     if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
-    const failure = this.#expandBatch();
-    this.pool?.raiseWarnings(this.#next);
-    return failure;
+    return this.#expandBatch();
   }
 
   add(entries: Int32Array, at: number): number {
@@ -249,25 +247,29 @@ export class BreadthFirstSearch extends StateSearch {
       : undefined;
   }
 
-  /** Expands the next batch of rows, or does a part of a round. */
+  /** Commits the chunks that are ready, and expands one batch of rows. */
   #expandBatch(): SearchFailure | undefined {
-    const from = this.#next;
-    if (from < 0) return this.#expandTo(0);
+    if (this.#next < 0) return this.#expandTo(0);
     this.#startWorkersIfDue();
     if (this.#options.threads?.worth === 0 && this.pool?.waitForStart() === false) return undefined;
     const rounds = this.#rounds;
-    const chunk = rounds?.advance(this.engine, from, this.#end) ?? 'alone';
-    if (chunk === 'pending') return undefined;
-    if (chunk === 'alone') return this.#expandTo(Math.min(from + this.#costPerState.batchSize, this.#end));
-    if (this.#commit(rounds as Rounds, chunk)) return undefined;
-    rounds?.abandon();
-    return this.#expandTo(chunk.end);
+    while (this.#next < this.#end) {
+      const chunk = rounds?.advance(this.engine, this.#next, this.#end) ?? 'alone';
+      if (chunk === 'pending') break;
+      if (chunk === 'alone')
+        return this.#expandTo(Math.min(this.#next + this.#costPerState.batchSize, this.#end));
+      if (this.#commit(rounds as Rounds, chunk)) continue;
+      rounds?.abandon();
+      return this.#expandTo(chunk.end);
+    }
+    return undefined;
   }
 
   #expandTo(end: number): SearchFailure | undefined {
     const from = this.#next;
     const startedAt = performance.now();
     this.#next = end;
+    this.#rounds?.raiseWarnings(end);
     const failure = this.expand(from, end);
     if (from >= 0) this.#costPerState.record(end - from, performance.now() - startedAt);
     return failure;

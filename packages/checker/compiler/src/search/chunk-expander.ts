@@ -1,5 +1,6 @@
 import { InputError } from '@synod/tla';
 import type { Engine } from '../engine.js';
+import { capabilitiesOf } from '../engine-internals.js';
 import { withContext } from '../values/context.js';
 import { type CheckOptions, selectChecks } from './checks.js';
 import { createExpander, type Expander } from './expand.js';
@@ -16,12 +17,6 @@ export interface ChunkOptions {
   readonly steps: boolean;
 }
 
-/** The warnings that a thread first raised in the chunk that starts at row `from`. Expanding it again might not raise them, because of memoization. */
-export interface ChunkWarnings {
-  readonly from: number;
-  readonly warnings: readonly (readonly [location: string, text: string])[];
-}
-
 /** In a stored copy of a state, this field is 0, or the offset of the copy that has displaced it. */
 export const displacedBy: number = batchEntry.generated;
 
@@ -35,13 +30,14 @@ const regionIsFull: SearchFailure = { reason: { type: 'limit' }, row: -1, genera
  */
 export class ChunkExpander implements StateSink {
   readonly limit: number = 2 ** 31 - 1;
+  /** What this thread's chunks have raised, by source location. A chunk that adds one fails. */
+  readonly warnings: Map<string, string> = new Map();
   readonly #chunks: Int32Array;
   readonly #slots: Int32Array;
+  readonly #lists: RoundMemory['lists'];
   readonly #seen: SeenSet;
   readonly #options: ChunkOptions;
-  readonly #report: (warnings: ChunkWarnings) => void;
   readonly #width: number;
-  readonly #warnings = new Map<string, string>();
   #engine: Engine | undefined;
   #expander: Expander | undefined;
   #base = 0;
@@ -50,17 +46,12 @@ export class ChunkExpander implements StateSink {
   #statesEnd = 0;
   #stepsStart = 0;
 
-  constructor(
-    memory: RoundMemory,
-    seen: SeenSet,
-    options: ChunkOptions,
-    report: (warnings: ChunkWarnings) => void,
-  ) {
+  constructor(memory: RoundMemory, seen: SeenSet, options: ChunkOptions) {
     this.#chunks = memory.chunks;
     this.#slots = memory.slots;
+    this.#lists = memory.lists;
     this.#seen = seen;
     this.#options = options;
-    this.#report = report;
     this.#width = batchEntry.row + seen.layout.stride;
   }
 
@@ -76,7 +67,7 @@ export class ChunkExpander implements StateSink {
     this.#regionStart = start;
     this.#statesEnd = start + chunkField.actionSteps + (engine.actionPaths?.length ?? 0);
     this.#stepsStart = start + plan.chunkWords;
-    const warnings = this.#warnings;
+    const { warnings } = this;
     const { size: known } = warnings;
     let hasPrinted = false;
     let status: number = chunkStatus.failed;
@@ -92,12 +83,11 @@ export class ChunkExpander implements StateSink {
       chunks[start + chunkField.stepsStart] = this.#stepsStart;
       chunks.set(expander.actionSteps, start + chunkField.actionSteps);
       if (failure === regionIsFull) status = chunkStatus.full;
-      else if (failure === undefined && !hasPrinted) status = chunkStatus.done;
+      else if (failure === undefined && !hasPrinted && warnings.size === known) status = chunkStatus.done;
     } catch (error) {
       // This is the model's fault, and counts only if the search gets as far as this chunk.
       if (!(error instanceof InputError)) throw error;
     } finally {
-      if (warnings.size > known) this.#report({ from, warnings: [...warnings].slice(known) });
       Atomics.store(chunks, start + chunkField.status, status);
     }
   }
@@ -175,6 +165,7 @@ export class ChunkExpander implements StateSink {
     if (engine !== this.#engine) {
       const checks = selectChecks(engine, this.#options.check);
       this.#expander = createExpander(engine, this.#seen, stateKeys(engine).write, checks, this);
+      capabilitiesOf(engine).shareLists?.(this.#lists);
       this.#engine = engine;
     }
     return this.#expander as Expander;

@@ -8,6 +8,8 @@ import type { WriteKey } from './state-keys.js';
 
 /** States are looked up in batches, so that their CPU cache misses overlap. */
 const batchSize = 128;
+/** A batch also ends after this many steps, which include the stuttering ones. */
+const maxBatchSteps = 1024;
 
 /** Thrown to abort state generation after a failure, because there may be millions of initial states left. */
 const stopGenerating = new Error('the search has ended');
@@ -44,6 +46,9 @@ export function createExpander(
   const multiplicity = multiplicityOf(engine);
   const actionSteps = new Float64Array(engine.actionPaths?.length ?? 0);
   let batchEnd = 0;
+  /** For each step of the batch: its label, and the number of states generated before it. */
+  const steps = new Float64Array(2 * maxBatchSteps);
+  let stepsEnd = 0;
   // If the VIEW reads TLCGet("level"), even a stuttering step may lead to a new state.
   const viewMayReadLevel = engine.hasEffects === true && engine.view !== undefined;
   let [generated, parent, parentOffset] = [0, -1, 0];
@@ -54,6 +59,9 @@ export function createExpander(
     const end = batchEnd;
     batchEnd = 0;
     if (end > 0) failure ??= insert(entries, end);
+    if (failure !== undefined)
+      uncount(actionSteps, steps.subarray(0, stepsEnd), generated, failure.generated);
+    stepsEnd = 0;
     return failure;
   };
   // Memoized successors pass their multiplicity, which saves calling the engine's getter.
@@ -61,9 +69,12 @@ export function createExpander(
     // One call may stand for several identical successors. If the search stops at this state, only the first of them counts
     // as generated.
     const first = generated + 1;
+    if ((batchEnd === entries.length || stepsEnd === steps.length) && flush() !== undefined)
+      throw stopGenerating;
+    steps[stepsEnd++] = label;
+    steps[stepsEnd++] = generated;
     generated += count;
     if (label < -1) actionSteps[-2 - label] = (actionSteps[-2 - label] as number) + count;
-    if (batchEnd === entries.length && flush() !== undefined) throw stopGenerating;
     const row = batchEnd + batchEntry.row;
     // A stuttering step leads to a state that has been seen.
     const isStuttering = !copySuccessor(row + stateAt, parentStates, parentOffset) && parent >= 0;
@@ -80,7 +91,8 @@ export function createExpander(
       return failure?.generated ?? generated;
     },
     expand(from, end) {
-      [batchEnd, generated, failure] = [0, 0, undefined];
+      batchEnd = stepsEnd = generated = 0;
+      failure = undefined;
       for (parent = from; parent < end && failure === undefined; parent++) {
         const previousCount = generated;
         try {
@@ -103,6 +115,16 @@ export function createExpander(
       return flush();
     },
   };
+}
+
+/** Takes back the steps that were generated after a failure, so that no count depends on where a batch ends. */
+function uncount(actionSteps: Float64Array, steps: Float64Array, generated: number, kept: number): void {
+  for (let at = steps.length - 2, end = generated; at >= 0 && end > kept; at -= 2) {
+    const path = -2 - (steps[at] as number);
+    const start = steps[at + 1] as number;
+    if (path >= 0) actionSteps[path] = (actionSteps[path] as number) - (end - Math.max(start, kept));
+    end = start;
+  }
 }
 
 /** V8 stores an object literal that has a getter as a dictionary, so calling the getter directly saves a slow lookup. */

@@ -1,3 +1,4 @@
+import { allocateSharedLists, type SharedListsMemory } from '../memo/shared-lists.js';
 import { isStressTest } from '../platform.js';
 
 /** What the threads of a search share, besides its seen set and its values. */
@@ -7,6 +8,7 @@ export interface RoundMemory {
   readonly chunks: Int32Array;
   /** A hash table of the states that the round has found. An entry is `Plan.base` plus an offset in `chunks`. */
   readonly slots: Int32Array;
+  readonly lists: SharedListsMemory;
 }
 
 /** A range of rows (state indices in the seen set), which the threads claim in chunks of equal size. */
@@ -55,9 +57,15 @@ const wordsPerThread = isStressTest ? 2 ** 9 : 2 ** 20;
 const sharedWords = (length: number): Int32Array => new Int32Array(new SharedArrayBuffer(4 * length));
 
 export function allocateRounds(threads: number): RoundMemory {
-  const words = wordsPerThread * 2 ** Math.ceil(Math.log2(threads));
+  const shares = 2 ** Math.ceil(Math.log2(threads));
+  const words = wordsPerThread * shares;
   const control = sharedWords(at.plan + planFields.length);
-  return { control, chunks: sharedWords(words), slots: sharedWords(words / 2) };
+  return {
+    control,
+    chunks: sharedWords(words),
+    slots: sharedWords(words / 2),
+    lists: allocateSharedLists(shares),
+  };
 }
 
 /**

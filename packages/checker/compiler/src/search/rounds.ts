@@ -1,5 +1,7 @@
 import type { Engine } from '../engine.js';
+import { renewSharedLists } from '../memo/shared-lists.js';
 import { isStressTest } from '../platform.js';
+import { evaluationContext } from '../values/context.js';
 import { ChunkExpander, type ChunkOptions, displacedBy } from './chunk-expander.js';
 import type { CostPerState } from './cost-per-state.js';
 import { batchEntry } from './insert.js';
@@ -39,7 +41,7 @@ export interface Chunk {
  * main thread also gives rows to the new states, chunk after chunk, so every row is the one that a single thread gives.
  *
  * A chunk in which anything else happens, such as a violation or an error, is dropped with the rest of its round. The
- * main thread then expands it alone, so a search always ends in the code of a single thread.
+ * main thread then expands them alone, so a search always ends in the code of a single thread.
  */
 export class Rounds {
   /** About how many of the generated states other threads have generated. */
@@ -52,6 +54,10 @@ export class Rounds {
   readonly #expander: ChunkExpander;
   readonly #width: number;
   #plan: Plan | undefined;
+  /** The end of the last round. */
+  #roundEnd = 0;
+  /** By location: the first row of the chunk in which this thread raised a warning. Its memo tables now hide that. */
+  readonly #warnedAt = new Map<string, number>();
   #base = 1;
   #wordsPerRow: number;
   #chunkWords = 0;
@@ -63,7 +69,7 @@ export class Rounds {
     this.#tickets = new Tickets(pool.memory);
     this.#seen = seen;
     this.#cost = cost;
-    this.#expander = new ChunkExpander(pool.memory, seen, options, (found) => pool.warnings.push(found));
+    this.#expander = new ChunkExpander(pool.memory, seen, options);
     this.#width = batchEntry.row + seen.layout.stride;
     this.#wordsPerRow = 4 * this.#width;
   }
@@ -100,7 +106,14 @@ export class Rounds {
     return { end, region, states };
   }
 
-  /** Drops the rest of the round. */
+  /** Call it before this thread expands some rows alone. @param end the row after them */
+  raiseWarnings(end: number): void {
+    for (const [location, from] of this.#warnedAt)
+      if (from < end)
+        evaluationContext.warnings?.getOrInsert(location, this.#expander.warnings.get(location) as string);
+  }
+
+  /** Drops the rest of the round. A worker would not raise its warnings again, so this thread gets all those rows. */
   abandon(): void {
     this.#tickets.withdraw();
     this.#plan = undefined;
@@ -177,7 +190,7 @@ export class Rounds {
     this.#seen.layout.external?.reserveForThreads(1 + this.#pool.size);
     this.#pool.sendMemory();
     tickets.expanded = from;
-    if (threads === 1 || !tickets.isRoundOver) return undefined;
+    if (threads === 1 || from < this.#roundEnd || !tickets.isRoundOver) return undefined;
     const { batchSize, msPerState } = this.#cost;
     const fixedWords = chunkField.actionSteps + this.#actions + spareStates * (this.#width + 2);
     const rowWords = regionSlack * this.#wordsPerRow;
@@ -200,6 +213,7 @@ export class Rounds {
       return undefined;
     }
     for (let i = 0; i < count; i++) chunks[i * chunkWords + chunkField.status] = chunkStatus.running;
+    renewSharedLists(this.#memory.lists);
     if (this.#base > maxBase) {
       slots.fill(0);
       this.#base = 1;
@@ -215,6 +229,7 @@ export class Rounds {
     };
     this.#base += count * chunkWords;
     this.#chunkWords = chunkWords;
+    this.#roundEnd = plan.end;
     tickets.offer(plan);
     return plan;
   }
@@ -223,7 +238,9 @@ export class Rounds {
     return this.#tickets.take((plan, chunk) => {
       const startedAt = performance.now();
       this.#expander.run(engine, plan, chunk);
-      const rows = Math.min(plan.chunkRows, plan.end - plan.from - chunk * plan.chunkRows);
+      const from = plan.from + chunk * plan.chunkRows;
+      for (const location of this.#expander.warnings.keys()) this.#warnedAt.getOrInsert(location, from);
+      const rows = Math.min(plan.chunkRows, plan.end - from);
       this.#cost.record(rows, performance.now() - startedAt);
       this.delegated -= this.#memory.chunks[chunk * plan.chunkWords + chunkField.generated] as number;
     });

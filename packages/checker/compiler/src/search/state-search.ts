@@ -158,7 +158,10 @@ export abstract class StateSearch implements StateSink {
     const { hasBehaviour, uncounted = [] } = engine;
     const { generated } = this;
     const distinct = seen.rows;
-    const ending = typeof end === 'string' ? { type: end } : outcomeOf(engine, end, this.#pathTo(end.row));
+    const ending =
+      typeof end === 'string'
+        ? { type: end }
+        : outcomeOf(engine, end, this.#pathTo(end.reason.type === 'limit' ? -1 : end.row));
     const deepest = this.deepestRow(distinct);
     const lastLevel = deepest < 0 ? 0 : this.levelOf(deepest);
     // After a violation, TLC reports the level of the last state that it found. If there are no states, TLC reports

@@ -12,10 +12,7 @@ export interface EngineExploration {
   readonly distinct: number;
   /** The number of generated states, including duplicates. It equals TLC's count unless `uncounted` is present. */
   readonly generated: number;
-  /**
-   * The number of generated steps for each of `Engine.actionPaths`. If the search ended early, it includes steps that
-   * were generated ahead of the last state.
-   */
+  /** The number of generated steps for each of `Engine.actionPaths`. */
   readonly actionSteps?: readonly number[];
   /** The reasons why `generated` may differ from TLC's count. */
   readonly uncounted?: readonly string[];

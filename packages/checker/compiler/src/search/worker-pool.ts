@@ -2,8 +2,7 @@ import type { MessagePort, Worker } from 'node:worker_threads';
 import { EvaluationError } from '@synod/tla';
 import { isOutOfMemory } from '@synod/tla/internal';
 import type { SharedDeltas } from '../deltas/learner.js';
-import { evaluationContext } from '../values/context.js';
-import type { ChunkOptions, ChunkWarnings } from './chunk-expander.js';
+import type { ChunkOptions } from './chunk-expander.js';
 import { type StopConditions, waitUntil } from './deadline.js';
 import { outOfMemory, type SearchFailure } from './failure.js';
 import { heapLimit } from './memory.js';
@@ -23,34 +22,30 @@ export interface WorkerData {
   readonly setup: WorkerSetup;
   readonly memory: RoundMemory;
   readonly seen: SeenSetMemory;
-  /** It carries the new memory of the seen set to the worker, and `ChunkWarnings` from it. */
+  /** It carries the new memory of the seen set. */
   readonly port: MessagePort;
-  /** The number of messages that all workers have sent, which saves polling each port. */
-  readonly sent: Int32Array;
 }
 
 /** Not imported statically, so that the package can be bundled for browsers, which start no workers. */
 const threads = (): typeof import('node:worker_threads') => process.getBuiltinModule('node:worker_threads');
 
-/** Starts and ends the worker threads of one search, and exchanges with them what does not fit in shared memory. */
+/** Starts and ends the worker threads of one search, and sends them the memory of its seen set. */
 export class WorkerPool {
   readonly memory: RoundMemory;
   /** Set once a worker has died, perhaps in the middle of a chunk. */
   failure: SearchFailure | undefined;
-  /** Those of the chunks that the search has not reached. */
-  readonly warnings: ChunkWarnings[] = [];
   readonly #seen: SeenSet;
   readonly #tickets: Tickets;
   readonly #workers: readonly { readonly thread: Worker; readonly port: MessagePort }[];
-  readonly #sent = new Int32Array(new SharedArrayBuffer(4));
-  #received = 0;
   #version: number;
   #ended = 0;
   #hasStarted = false;
   #isTerminated = false;
 
   constructor(count: number, setup: WorkerSetup, seen: SeenSet) {
-    const { MessageChannel, Worker } = threads();
+    const { MessageChannel, Worker, resourceLimits: own } = threads();
+    // With less stack than this thread, a worker leaves it to decide whether a recursion is too deep.
+    const resourceLimits = { stackSizeMb: Math.min(4, 0.75 * (own.stackSizeMb ?? 1)) };
     this.memory = allocateRounds(1 + count);
     this.#tickets = new Tickets(this.memory);
     this.#seen = seen;
@@ -62,11 +57,15 @@ export class WorkerPool {
         memory: this.memory,
         seen: seen.memory,
         port: port2,
-        sent: this.#sent,
       };
       const url = new URL('./worker.js', import.meta.url);
       // A worker cannot start with some of the parent's flags, such as --input-type.
-      const thread = new Worker(url, { workerData: data, transferList: [port2], execArgv: [] });
+      const thread = new Worker(url, {
+        workerData: data,
+        transferList: [port2],
+        execArgv: [],
+        resourceLimits,
+      });
       thread.on('error', (error) => this.#fail(error));
       thread.on('exit', (code) => {
         this.#ended++;
@@ -93,20 +92,6 @@ export class WorkerPool {
     this.#version = this.#seen.version;
     const { memory } = this.#seen;
     for (const { port } of this.#workers) port.postMessage(memory);
-  }
-
-  /** Raises the warnings of the chunks that start before this row. */
-  raiseWarnings(end: number): void {
-    const pending = this.warnings;
-    const sent = Atomics.load(this.#sent, 0);
-    for (const { port } of sent === this.#received ? [] : this.#workers)
-      for (let next; (next = threads().receiveMessageOnPort(port)) !== undefined;)
-        pending.push(next.message as ChunkWarnings);
-    this.#received = sent;
-    pending.sort((a, b) => a.from - b.from);
-    const { warnings } = evaluationContext;
-    while (pending[0] !== undefined && pending[0].from < end)
-      for (const [location, text] of pending.shift()?.warnings ?? []) warnings?.getOrInsert(location, text);
   }
 
   /**

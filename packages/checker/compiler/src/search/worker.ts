@@ -17,7 +17,7 @@ import type { WorkerData } from './worker-pool.js';
 /** A round waits for its slowest chunk, so a worker first fills its caches on states that have been expanded. */
 const warmUp = { rows: 4096, batchRows: 32, ms: 200 };
 
-const { setup, memory, port, sent, seen: firstMemory } = workerData as WorkerData;
+const { setup, memory, port, seen: firstMemory } = workerData as WorkerData;
 const { load } = (await import(setup.module)) as { readonly load: LoadEngine };
 const joinDeltas = setup.deltas && (await import('../deltas/join.js')).joinDeltas;
 const tickets = new Tickets(memory);
@@ -48,10 +48,7 @@ function serve(first: Engine, enter: (work: () => void) => void): void {
   let engine = first;
   const seen = new SeenSet(stateKeys(engine).layout, firstMemory);
   const cacheBudget = new CacheBudget(setup.maxBytes);
-  const expander = new ChunkExpander(memory, seen, setup, (warnings) => {
-    port.postMessage(warnings);
-    Atomics.add(sent, 0, 1);
-  });
+  const expander = new ChunkExpander(memory, seen, setup);
   withContext({ print: () => undefined }, () => enter(() => expandAgain(engine, seen)));
   tickets.serve((plan, chunk) => {
     receiveMemory(seen);

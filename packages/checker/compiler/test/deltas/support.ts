@@ -58,7 +58,7 @@ export function transcript(result: EngineExploration): readonly string[] {
       ...('error' in ending && { error: formatError(ending.error) }),
     }),
     ...sample.map((state) => key(state)),
-    JSON.stringify({ distinct, generated, depth, ...(ending.type === 'complete' && { actionSteps }) }),
+    JSON.stringify({ distinct, generated, depth, actionSteps }),
   ];
 }
 
