@@ -3,7 +3,7 @@ import { parseConfig } from '@synod/tla';
 import { expect, it, vi } from 'vitest';
 import { random, runs } from '../../tla/fuzz/random.js';
 import { messaging } from './deltas/messaging.js';
-import { transcript } from './deltas/support.js';
+import { modelOf as moduleOf, transcript } from './deltas/support.js';
 import { protocol } from './differential/generate/protocol.js';
 import type { Model } from './differential/model.js';
 
@@ -60,5 +60,22 @@ export function compareThreads({ compileModel, exploreEngine, loadModules }: Com
       if (result.threads === threads && (engine !== 'deltas' || result.usedLearnedDeltas)) parallel++;
     }
     expect(parallel).toBeGreaterThan(0);
+  });
+
+  // Neighbouring rows lead to one state in two orientations, and each has a fact that no thread has seen before.
+  it('a thread recognises the permuted copy of a state that another has just found', async () => {
+    vi.stubEnv('SYNOD_TEST_DELTAS', 'Infinity');
+    const model = moduleOf(
+      String.raw`VARIABLES a, note
+First == CHOOSE p \in S : TRUE
+Owner(n) == IF n % 2 = 0 THEN First ELSE CHOOSE p \in S : p # First
+Init == a \in 0..199 /\ note = << <<First, 0, 0>> >>
+Next == \E b \in {a, (a + 1) % 200} : a' = b /\ note' = << <<Owner(a), note[1][2] + 1, b>> >>
+Symmetry == Permutations(S)`,
+      'SYMMETRY Symmetry',
+    );
+    const { result, lines } = await explore(model, {}, 3);
+    expect(result.usedLearnedDeltas).toBe(true);
+    expect(lines).toEqual((await explore(model, {})).lines);
   });
 }
