@@ -1,6 +1,7 @@
 import type { TlaValue } from '@synod/tla';
 import { bindInternTable, runCode } from '../codegen/run.js';
 import type { Code } from '../codegen/writer.js';
+import type { Engine } from '../engine.js';
 import type { Lowered } from '../ir/model.js';
 import type { PathState } from '../search/types.js';
 import { fromTla } from '../values/convert.js';
@@ -8,7 +9,6 @@ import { bytesPerEntry, InternTable, type WithTable } from '../values/intern-tab
 import type { ConcreteValue } from '../values/types.js';
 import { Actions } from './actions.js';
 import { Cursor } from './cursor.js';
-import type { EligibleModel } from './eligibility.js';
 import { type Entry, Facts, type Kind, kindOf } from './facts.js';
 import { Keys } from './keys.js';
 import { PairTable } from './pair-table.js';
@@ -35,7 +35,9 @@ export interface SharedDeltas extends DeltaProgram {
   readonly claimed: Segments['claimed'];
 }
 
-export interface DeltaModel extends DeltaProgram, Pick<EligibleModel, 'plain'> {
+export interface DeltaModel extends DeltaProgram {
+  /** See `EligibleModel.plain`. */
+  readonly plain: Engine;
   /** Only the main thread has it, for the probes. */
   readonly lowered?: Lowered;
   readonly origin: Samples | SharedDeltas;

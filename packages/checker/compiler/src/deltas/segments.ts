@@ -31,7 +31,7 @@ export class Segments {
   all: Segment[] = [];
   /** The segment that this thread has claimed last, and where its next row starts. */
   current: Segment = freed;
-  end = 0;
+  end: number = segmentLength;
   #index = 0;
   readonly #allocates: boolean;
   /** The segments from this one on have four bytes for each fact. */
@@ -64,11 +64,7 @@ export class Segments {
 
   /** Makes sure that a row fits at {@link end} of {@link current}. @param facts how many there are */
   makeRoom(facts: number): void {
-    while (
-      this.current === freed ||
-      this.end > lastStart ||
-      (facts > maxNarrowFacts && this.current.BYTES_PER_ELEMENT === 2)
-    ) {
+    while (this.end > lastStart || this.#isTooNarrow(facts)) {
       const index = Atomics.add(this.claimed, 0, 1);
       if (this.#allocates) this.#allocate(index + 1, facts);
       this.current = this.all[index] ?? notReceived();
@@ -93,6 +89,10 @@ export class Segments {
 
   free(index: number): void {
     this.all[index] = freed;
+  }
+
+  #isTooNarrow(facts: number): boolean {
+    return facts > maxNarrowFacts && this.current.BYTES_PER_ELEMENT === 2;
   }
 
   #allocate(count: number, facts: number): void {

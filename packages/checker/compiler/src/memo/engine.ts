@@ -8,7 +8,6 @@ import { type InternTable, sortedSet, type WithTable } from '../values/intern-ta
 import type { InternedValue } from '../values/types.js';
 import { type BitLayout, estimateBitLayout, type Packable, widenFields } from './bit-fields.js';
 import { Memoizer } from './memoizer.js';
-import { SharedLists } from './shared-lists.js';
 import type { SharedEncoding, SharedValues } from './shared-values.js';
 import { createStateLayout, LayoutOverflow, type PackedFunction } from './state-layout.js';
 import { MemoizedSuccessors } from './successors.js';
@@ -91,9 +90,7 @@ function engineFor(
     addCapabilities(instance.engine, {
       encode: (build) => restartOnOverflow(() => encode(build)),
       misses: () => successors.misses,
-      shareLists(memory) {
-        successors.shared = { lists: new SharedLists(memory), values: sharedValues };
-      },
+      shareLists: (memory) => successors.shareLists(memory, sharedValues),
     });
     const initialBytes = table.bytes;
     return {

@@ -6,7 +6,7 @@ import { evaluationContext } from '../values/context.js';
 import { maskedWord } from '../values/intern-table.js';
 import { createGuardFilters, type Guard, type GuardFilter, type GuardTable } from './guards.js';
 import type { Memoizer, ReadSet } from './memoizer.js';
-import type { SharedLists } from './shared-lists.js';
+import { SharedLists, type SharedListsMemory } from './shared-lists.js';
 import type { SharedValues } from './shared-values.js';
 import { LayoutOverflow, speculate } from './state-layout.js';
 
@@ -56,7 +56,7 @@ export class MemoizedSuccessors {
   /** How often a leaf has been evaluated. */
   misses = 0;
   /** Set in a parallel search. */
-  shared: { readonly lists: SharedLists; readonly values: SharedValues } | undefined;
+  #shared: { readonly lists: SharedLists; readonly values: SharedValues } | undefined;
   readonly #memoizer: Memoizer;
   readonly #groups: readonly Group[];
   readonly #guardTables: readonly GuardTable[];
@@ -122,6 +122,10 @@ export class MemoizedSuccessors {
     );
   }
 
+  shareLists(memory: SharedListsMemory, values: SharedValues): void {
+    this.#shared = { lists: new SharedLists(memory), values };
+  }
+
   generate(states: Int32Array, at: number, emit: Emit): void {
     for (let i = 0; i < this.#guardTables.length; i++) this.#guardTables[i]?.update(states, at);
     for (let i = 0; i < this.#segments.length; i++) {
@@ -148,7 +152,7 @@ export class MemoizedSuccessors {
    */
   #memoize(group: Group, states: Int32Array, at: number): number {
     const { table } = group;
-    this.shared?.values.catchUp();
+    this.#shared?.values.catchUp();
     const maskedState = this.#memoizer.masked(table, states, at);
     // Copy the mask, because it may widen when a successor introduces a new set element.
     for (let i = 0; i < maskedState.length; i++) this.#mask[i] = table.mask[i] as number;
@@ -166,13 +170,13 @@ export class MemoizedSuccessors {
     const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
     // A thread that copies a list does not raise its warnings.
     if (start !== notMemoized && !this.#hasLabels && !evaluationContext.warnings?.size)
-      this.shared?.lists.add(id, maskedState, this.#lists, end, this.#end);
+      this.#shared?.lists.add(id, maskedState, this.#lists, end, this.#end);
     return start;
   }
 
   /** Appends the list that another thread has evaluated, if there is one. */
   #copyList({ id, segments }: Group, maskedState: Int32Array): number | undefined {
-    const { shared } = this;
+    const shared = this.#shared;
     const from = shared?.lists.find(id, maskedState) ?? 0;
     // Like an old entry of the own table, a list is valid only if this thread knows all elements that its maker knew.
     if (shared === undefined || from === 0 || shared.values.isBehind) return undefined;

@@ -69,12 +69,12 @@ export class ChunkExpander implements StateSink {
     this.#stepsStart = start + plan.chunkWords;
     const { warnings } = this;
     const { size: known } = warnings;
-    let hasPrinted = false;
+    const printed: string[] = [];
     let status: number = chunkStatus.failed;
     try {
       const expander = this.#expanderFor(engine);
       expander.actionSteps.fill(0);
-      const failure = withContext({ print: () => (hasPrinted = true), warnings }, () => {
+      const failure = withContext({ print: (text) => void printed.push(text), warnings }, () => {
         engine.catchUp?.();
         return expander.expand(from, end);
       });
@@ -83,7 +83,8 @@ export class ChunkExpander implements StateSink {
       chunks[start + chunkField.stepsStart] = this.#stepsStart;
       chunks.set(expander.actionSteps, start + chunkField.actionSteps);
       if (failure === regionIsFull) status = chunkStatus.full;
-      else if (failure === undefined && !hasPrinted && warnings.size === known) status = chunkStatus.done;
+      else if (failure === undefined && printed.length === 0 && warnings.size === known)
+        status = chunkStatus.done;
     } catch (error) {
       // This is the model's fault, and counts only if the search gets as far as this chunk.
       if (!(error instanceof InputError)) throw error;

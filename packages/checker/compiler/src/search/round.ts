@@ -141,6 +141,16 @@ export class Tickets {
     Atomics.wait(this.#control, at.finished, finished, timeoutMs);
   }
 
+  /** @returns false if the time is up before the round is over */
+  waitForRound(timeoutMs: number): boolean {
+    const deadline = performance.now() + timeoutMs;
+    for (let { finished } = this; !this.isRoundOver; { finished } = this) {
+      if (performance.now() > deadline) return false;
+      this.waitForChunk(finished, deadline - performance.now());
+    }
+    return true;
+  }
+
   /** In a worker that has entered: runs chunks until the search stops, or one of them throws. */
   serve(run: (plan: Plan, chunk: number) => void): void {
     const control = this.#control;

@@ -172,14 +172,7 @@ export class Rounds {
     tickets.offer({ from: 0, end: rows, chunkRows, chunkWords: 0, rows, base: 0, mask: 0 });
     while (tickets.take((plan, chunk) => this.#expander.run(engine, plan, chunk)));
     // A worker may have died. Entering a row twice does no harm.
-    const deadline = performance.now() + indexWaitMs;
-    for (let { finished } = tickets; !tickets.isRoundOver; { finished } = tickets) {
-      if (performance.now() < deadline) tickets.waitForChunk(finished, waitMs);
-      else {
-        this.#seen.index(0, rows, true);
-        break;
-      }
-    }
+    if (!tickets.waitForRound(indexWaitMs)) this.#seen.index(0, rows, true);
     return true;
   }
 
