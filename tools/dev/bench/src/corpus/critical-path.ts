@@ -12,8 +12,6 @@ export interface MeteredSearch {
   readonly usedLearnedDeltas: boolean;
   /** The main thread's CPU time in the search, outside chunks and commits. */
   readonly serialMs: number;
-  /** The longest CPU time that a worker took before its first chunk. */
-  readonly startMs: number;
   readonly rounds: readonly RoundTimes[];
 }
 

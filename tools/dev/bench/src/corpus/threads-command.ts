@@ -88,9 +88,7 @@ async function measure(model: CorpusModel, context: CheckerContext, limit: numbe
   for (const threads of estimatedThreads) {
     const search = await meter(threads, forced);
     if (search.generated !== single.generated) throw new Error(`${model.name}: the state counts differ`);
-    const ms = criticalPathMs(search, threads);
-    const commandMs = Math.max(0, 1000 * one.seconds - single.serialMs) + search.startMs + ms;
-    estimates.push(`${(single.serialMs / ms).toFixed(1)} (${((1000 * one.seconds) / commandMs).toFixed(1)})`);
+    estimates.push((single.serialMs / criticalPathMs(search, threads)).toFixed(1));
   }
   const overTlc = states / two.seconds / (tlc.distinct / tlc.seconds);
   const row = [

@@ -14,8 +14,8 @@ export function threadMs(): number {
   return (user + system) / 1000;
 }
 
-/** In `log.control`: the number of the round, the number of chunks so far, and the longest start of a worker. */
-export const field = { round: 0, chunks: 1, startMs: 2 } as const;
+/** In `log.control`: the number of the round, and the number of chunks so far. */
+export const field = { round: 0, chunks: 1 } as const;
 
 interface Log {
   readonly control: Int32Array;
@@ -25,7 +25,7 @@ interface Log {
 
 if (isMainThread)
   setEnvironmentData('log', {
-    control: new Int32Array(new SharedArrayBuffer(12)),
+    control: new Int32Array(new SharedArrayBuffer(8)),
     chunks: new Float64Array(new SharedArrayBuffer(2 ** 26)),
   });
 export const log = getEnvironmentData('log') as Log;
@@ -47,8 +47,6 @@ prototype.offer = function (plan): void {
 prototype.take = function (run): boolean {
   return take.call(this, (...chunk) => {
     const startedAt = threadMs();
-    if (!isMainThread && own.ms === 0 && startedAt > Atomics.load(log.control, field.startMs))
-      Atomics.store(log.control, field.startMs, startedAt);
     const at = 2 * Atomics.add(log.control, field.chunks, 1);
     log.chunks[at] = Atomics.load(log.control, field.round);
     run(...chunk);

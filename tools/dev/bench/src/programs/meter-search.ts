@@ -54,7 +54,4 @@ const rounds = Array.from({ length: 1 + Atomics.load(log.control, field.round) }
 }));
 for (let at = 0; at < 2 * Atomics.load(log.control, field.chunks); at += 2)
   rounds[log.chunks[at] as number]?.chunks.push(log.chunks[at + 1] as number);
-const startMs = Atomics.load(log.control, field.startMs);
-console.log(
-  JSON.stringify({ generated, usedLearnedDeltas, serialMs, startMs, rounds } satisfies MeteredSearch),
-);
+console.log(JSON.stringify({ generated, usedLearnedDeltas, serialMs, rounds } satisfies MeteredSearch));
