@@ -23,7 +23,7 @@ it('the tests of the specifications need no build', () => {
 
 it.each([
   ['starts a process', 'packages/shared/signals/test/termination.dist.test.ts'],
-  ['starts a worker', 'packages/checker/compiler/test/worker-pool.dist.test.ts'],
+  ['starts a worker', 'packages/checker/compiler/src/search/explore.dist.test.ts'],
   ['imports an unlisted package', 'packages/shared/recorder/test/happens-before.dist.test.ts'],
 ])('a test that %s uses the build', (_, test) => {
   expect(projectOf(test)).toBe('shared');
