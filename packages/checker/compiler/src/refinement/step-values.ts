@@ -39,6 +39,8 @@ interface Scope {
   readonly locals: readonly Local[];
   readonly wrap: Wrap;
   readonly removed: readonly Guard[];
+  /** Whether the formula is part of a named action, and not only of a disjunct of Next. */
+  readonly isInAction?: boolean;
   /** How many more witnesses of a false `\E` may be compared. */
   readonly budget: { witnesses: number };
 }
@@ -205,9 +207,10 @@ export class StepEvaluator {
     const body = this.#bodies.getOrInsertComputed(formula, () =>
       inlineCall(definition, formula.arguments, lowering),
     );
-    const inner = this.#visit(body, scope);
+    const inner = this.#visit(body, { ...scope, isInAction: true });
     // The call of an action such as `Send(m)` says all that its source would.
-    if (!isTop && inner.parts.length < 2 && inner.bypassed.length === 0) return { ...own, cost: inner.cost };
+    if (scope.isInAction === true && inner.parts.length < 2 && inner.bypassed.length === 0)
+      return { ...own, cost: inner.cost };
     return all([{ sources: [definition.body.span], parts: isTop ? [] : own.parts }, inner]);
   }
 
