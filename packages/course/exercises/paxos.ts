@@ -1,5 +1,5 @@
 // This transcription of Paxos.tla has three bugs, each on one line. Fix
-// them. Try reading first. Then save the file with any change, and the
+// them. Try reading first. Then make any change, and the
 // grader shows a shortest run to the next difference.
 
 import type { Acceptor, Ballot, Constants, State, Value } from './types.js';

@@ -17,12 +17,38 @@ export function frozen<T>(value: T): T {
   return value;
 }
 
-/** Unlike `new Function`, this adds no line before the code. Only Node's `vm` gives the line of a syntax error. */
+/** Unlike `new Function`, this adds no line before the code. */
 function evaluate(code: string, filename: string): unknown {
   if ('process' in globalThis)
     return process.getBuiltinModule('node:vm').runInThisContext(code, { filename });
-  // oxlint-disable-next-line no-eval
-  return globalThis.eval(`${code}\n//# sourceURL=${filename}`);
+  try {
+    // oxlint-disable-next-line no-eval
+    return globalThis.eval(`${code}\n//# sourceURL=${filename}`);
+  } catch (error) {
+    throw Object.assign(error as Error, { loc: { line: reportedLine(error) } });
+  }
+}
+
+interface BrowserScope {
+  addEventListener(
+    type: 'error',
+    listener: (event: Event & { lineno: number }) => void,
+    options: object,
+  ): void;
+  reportError(error: unknown): void;
+}
+
+/** A browser tells the line of a syntax error only to the listeners for uncaught errors. */
+function reportedLine(error: unknown): number {
+  const scope = globalThis as unknown as BrowserScope;
+  let line = Number.NaN;
+  const listener = (event: Event & { lineno: number }): void => {
+    event.preventDefault();
+    line = event.lineno;
+  };
+  scope.addEventListener('error', listener, { once: true });
+  scope.reportError(error);
+  return line;
 }
 
 /** A learner's module. */
