@@ -171,8 +171,13 @@ async function writeReport(
     },
     async html() {
       const failed = violated.length === 0 ? [] : [`Failed: ${violated.map(describeCheck).join(', ')}`];
+      const { traceModels } = await import('../page/viewed-models.js');
+      const { spec: against = '' } = options;
+      const cfg = cfgOf(options) ?? against.replace(/\.tla$/, '.cfg');
+      const [specification] = await traceModels([{ against, cfg }], options);
       return (await import('@synod/page')).pageText({
         coverage: report,
+        ...(specification && { specification }),
         problems: [...failed, ...reasons],
       });
     },

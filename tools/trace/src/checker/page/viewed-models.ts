@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
 import { loadModel } from '@synod/compiler/node/internal';
-import type { TraceReport } from '@synod/conformance';
 import type { CheckRun } from '@synod/explorer/internal';
 import type { PageContent } from '@synod/page';
 import type { ModelSource } from '@synod/page/internal';
@@ -30,7 +29,7 @@ export function viewedModel(run: CheckRun, checkerOutput: string): ViewedModel {
 
 /** The user's model that each trace was validated against, if there is one and it can be read again. */
 export async function traceModels(
-  reports: readonly TraceReport[],
+  reports: readonly { readonly against: string; readonly cfg?: string | undefined }[],
   { constant, library }: { readonly constant?: readonly string[]; readonly library?: readonly string[] },
 ): Promise<readonly (ViewedModel | undefined)[]> {
   const loaded = new Map<string, Promise<ViewedModel | undefined>>();
