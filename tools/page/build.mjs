@@ -35,16 +35,27 @@ const dropNodeImports = {
     ),
 };
 
+/** A search in a browser has one thread. */
+const dropThreads = {
+  name: 'drop-threads',
+  setup(bundler) {
+    bundler.onLoad({ filter: /[\\/]search[\\/](?:rounds|worker-pool)\.js$/ }, () => ({
+      contents: 'export let Rounds, WorkerPool;',
+    }));
+  },
+};
+
 const { outputFiles, metafile } = await build({
   absWorkingDir: packageDir,
   entryPoints: { page: 'src/main.tsx', worker: 'src/worker/main.ts', style: 'src/style.css' },
   outdir: 'dist',
   write: false,
   metafile: true,
-  plugins: [dropNodeImports],
+  plugins: [dropNodeImports, dropThreads],
   inject: [shims],
   bundle: true,
   minify: true,
+  charset: 'utf8',
   format: 'iife',
   platform: 'browser',
   target: ['chrome145', 'firefox144', 'safari26.2'],
@@ -82,7 +93,7 @@ writeFileSync(
 <style>${outputText('style.css')}</style>
 </head>
 <body>
-<script type="application/json" id="files">${JSON.stringify(await bundledFiles()).replaceAll('<', '\\u003c')}</script>
+<script type="application/json" id="files">${JSON.stringify(await bundledFiles()).replace(/<(?=\/|!--)/g, '\\u003c')}</script>
 <script type="text/plain" id="worker">${inlineScript('worker.js')}</script>
 <script>${inlineScript('page.js')}</script>
 </body>

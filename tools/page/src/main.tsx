@@ -1,17 +1,15 @@
 import './require-browser.js';
-import { formatError, InputError } from '@synod/tla';
 import { type JSX, render } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { BundledContent, type BundledFiles } from './bundled-files.js';
 import { ErrorBoundary, ErrorMessage, ViewHeader } from './components/common.js';
-import { readFiles } from './components/files.js';
+import { EarlierWork, Messages } from './components/messages.js';
 import { NavigationBar, restoreTheme, ShortcutsDialog } from './components/navigation-bar.js';
 import { handleKey, keepFocusInLists } from './keyboard.js';
-import { groupFiles, isSchedule } from './opened-files.js';
 import { withSharedTexts } from './shared-texts.js';
-import { parseScenario, useScenarios } from './simulation/use-scenarios.js';
-import type { OpenedFile, SpecificationViewState } from './types.js';
-import { ClusterView, type Scenario } from './views/cluster.js';
+import { type Scenario, scenarioRoute } from './simulation/scenario.js';
+import type { SpecificationViewState } from './types.js';
+import { ClusterView } from './views/cluster.js';
 import { CoverageView } from './views/coverage.js';
 import { LearnView } from './views/learn.js';
 import { SpecificationView } from './views/specification.js';
@@ -21,8 +19,8 @@ import { TracesView } from './views/traces.js';
 import { useTask } from './worker/use-task.js';
 import { FileNotices } from './workspace/file-notices.js';
 import { libraryOf } from './workspace/library.js';
-import { withFiles } from './workspace/open-files.js';
-import { type Navigation, useAddress } from './workspace/use-address.js';
+import { useAddress } from './workspace/use-address.js';
+import { useFileOpener } from './workspace/use-file-opener.js';
 import { useValidation } from './workspace/use-validation.js';
 import { newWorkspace } from './workspace/workspace.js';
 
@@ -70,12 +68,7 @@ function Page(): JSX.Element {
     find === true ? (worker) => worker.call('findCounterexample', source, off) : undefined,
     [source, off.join()],
   );
-  const scenarios = useScenarios();
-  const openScenario = (next: Scenario): void => {
-    scenarios.startScenario(next);
-    navigation.open('cluster');
-    setRoute([]);
-  };
+  const openScenario = (next: Scenario): void => navigation.open('cluster', workspace, scenarioRoute(next));
   const openSpecification = ({
     source: opened,
     says: summary,
@@ -88,7 +81,7 @@ function Page(): JSX.Element {
     );
   const showCounterexample = (root: string): void =>
     openSpecification({ source: bundled.source(root), path: [], find: true });
-  const { open, openError, openCount } = useFileOpener(navigation, openScenario);
+  const { open, rejection, dismiss, openCount } = useFileOpener(navigation, library, content.files ?? []);
   const subject = { specification: bundled.modelInfo(source).title, logs: traces[0]?.name }[view];
   useLayoutEffect(() => {
     document.title = [subject, views[view], 'Synod'].filter(Boolean).join(' – ');
@@ -98,94 +91,48 @@ function Page(): JSX.Element {
     <>
       <NavigationBar {...{ views, navigation, open }} />
       <main class="frame">
-        {[openError ?? [], (showsProblems && content.problems) || []].flat().map((message) => (
+        {((showsProblems && content.problems) || []).map((message) => (
           <ErrorMessage key={message} problem={{ message }} />
         ))}
         {problem !== undefined && (
           <ViewHeader headline="This link cannot be shown." description={problem} isViolation />
         )}
-        {['specification', 'logs'].includes(view) && <FileNotices {...{ library, workspace }} />}
+        {view === 'logs' && <FileNotices {...{ library, workspace }} />}
         <ErrorBoundary key={`${view} ${workspace.entry} ${source.root} ${openCount}`}>
-          {view === 'start' && <StartView result={bundled.exampleResult} />}
+          {view === 'start' && (
+            <StartView result={bundled.exampleResult} isPaxosOpen={source.root === 'MCPaxosTiny'} />
+          )}
           {view === 'report' && <div ref={showOverview} />}
           {view === 'coverage' && <CommandCoverage {...{ openSpecification }} />}
-          {view === 'learn' && <LearnView {...{ route, openSpecification }} figures={bundled.figures} />}
+          {view === 'learn' && (
+            <LearnView {...{ route, setRoute, openSpecification }} figures={bundled.figures} />
+          )}
           {view === 'stories' && (
             <StoriesView {...{ bundled, route, showCounterexample, openScenario }} navigate={setRoute} />
           )}
           {view === 'cluster' && (
-            <ClusterView
-              {...scenarios}
-              {...{ route, setRoute, showCounterexample }}
-              answers={content.answers}
-            />
+            <ClusterView {...{ navigation, showCounterexample }} answers={content.answers} />
           )}
           {view === 'specification' && <SpecificationView {...{ library, navigation, search, validation }} />}
           {view === 'logs' && (
             <TracesView {...{ library, navigation, validation }} isReport={content.judged !== undefined} />
           )}
         </ErrorBoundary>
+        <Messages {...{ navigation, rejection, dismiss }} />
       </main>
+      <EarlierWork {...{ navigation }} />
       <ShortcutsDialog />
     </>
   );
 }
 
-/** Opens files in the appropriate view: those that are chosen or dropped, and an embedded schedule. `openCount` resets the view. */
-function useFileOpener(
-  navigation: Navigation,
-  openScenario: (scenario: Scenario) => void,
-): {
-  readonly open: (files: readonly File[]) => void;
-  readonly openError: string | undefined;
-  readonly openCount: number;
-} {
-  const [openError, setOpenError] = useState(library.problem);
-  const [openCount, setOpenCount] = useState(0);
-  const open = (files: readonly OpenedFile[]): void => {
-    const [first] = files;
-    if (first === undefined) return;
-    try {
-      setOpenError(undefined);
-      setOpenCount((count) => count + 1);
-      if (isSchedule(first.text)) return openScenario(parseScenario(first.text));
-      const workspace = withFiles(navigation.workspace, files, bundled);
-      const { traces, mapping } = groupFiles(files);
-      const showsTrace =
-        traces.length > 0 ||
-        mapping !== undefined ||
-        (navigation.view === 'logs' && workspace.traces.length > 0);
-      navigation.open(showsTrace ? 'logs' : 'specification', workspace);
-    } catch (error) {
-      setOpenError(`${files.map(({ name }) => name).join(', ')}: ${(error as Error).message}`);
-    }
-  };
-  const latest = useRef(open);
-  latest.current = open;
-  const read = (files: readonly File[]): void =>
-    void readFiles(files).then(
-      (texts) => latest.current(texts),
-      (error: unknown) => setOpenError(error instanceof InputError ? formatError(error) : String(error)),
-    );
-  // Use a layout effect, so that a drop before the first paint is not lost.
-  useLayoutEffect(() => {
-    addEventListener('dragover', (event) => event.preventDefault());
-    addEventListener('drop', (event) => {
-      event.preventDefault();
-      read([...(event.dataTransfer?.files ?? [])]);
-    });
-    if (isSchedule(content.files?.[0]?.text ?? '') && navigation.view === 'start') open(content.files ?? []);
-  }, []);
-  return { open: read, openError, openCount };
-}
-
-/** The report of `synod coverage`. Its behaviours can be opened if its model is bundled. */
+/** The report of `synod coverage`. Its behaviours can be opened if the page has its model. */
 function CommandCoverage(props: {
   openSpecification: (viewState: SpecificationViewState) => void;
 }): JSX.Element | null {
   const { coverage } = content;
   if (coverage === undefined) return null;
-  const source = bundled.source(coverage.against);
+  const source = content.specification?.source ?? bundled.source(coverage.against);
   const openBehaviour = (behaviour: readonly string[]): void =>
     props.openSpecification({ source, path: ['', ...behaviour] });
   return <CoverageView coverage={coverage} openBehaviour={source.cfg === '' ? undefined : openBehaviour} />;

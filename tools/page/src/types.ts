@@ -70,6 +70,8 @@ export interface Problem {
   readonly column?: number;
   /** The source line, with a caret under the column. */
   readonly excerpt?: string | undefined;
+  /** Set if nothing is wrong, as when an edit has ruled out a step. */
+  readonly isNote?: true;
 }
 
 /** The pairs of ballot and value for which the module's `ChosenAt` and `SafeAt` hold, if it defines them. */

@@ -52,6 +52,10 @@ const screens: readonly Screen[] = [
   { name: 'own-cluster', hash: '#cluster/own/1', text: 'Current state' },
   { name: 'scenario', hash: '#stories/duel/9', text: 'Duelling' },
   { name: 'cluster', hash: '#cluster', text: 'Propose A' },
+  { name: 'log-cluster', hash: '#cluster/log', text: 'Advance time' },
+  { name: 'ledgers', hash: '#stories/parliament/999', text: 'The ledger of' },
+  { name: 'rejected-file', hash: '#specification', files: { 'M.tla': 'Notes' }, text: 'not opened' },
+  { name: 'undo', hash: '#refinement', files: bank, text: 'Undo' },
   { name: 'paxos', hash: '#refinement', text: 'Can still be decided' },
   {
     name: 'highest-vote',

@@ -3,28 +3,13 @@
 // @module-tag firefox
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { exercises, findExercise, startingText } from '@synod/course/internal';
-import type { Browser, Page } from 'puppeteer-core';
-import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { answers } from '../../../packages/course/test/answers.js';
+import { exercises, startingText } from '@synod/course/internal';
+import type { Browser } from 'puppeteer-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { browsers, expectText, goToLineEnd, launch, open, press, tabTo } from './browsers.js';
+import { exerciseNamed, replaceAnswer, showExercise, solution } from './course.js';
 
 const [chrome] = browsers;
-
-async function replaceAnswer(page: Page, text: string): Promise<void> {
-  await (await page.waitForSelector('.exercise .cm-content'))?.focus();
-  await page.keyboard.down('Control');
-  await page.keyboard.press('a');
-  await page.keyboard.up('Control');
-  await page.$eval(
-    '.exercise .cm-content',
-    (editor, pasted) => {
-      const event = new Event('paste', { bubbles: true, cancelable: true });
-      editor.dispatchEvent(Object.assign(event, { clipboardData: { getData: () => pasted } }));
-    },
-    text,
-  );
-}
 
 it.skipIf(chrome.path === undefined)(
   'grades an exercise in the browser by keyboard alone, and keeps the answer',
@@ -60,24 +45,6 @@ it.skipIf(chrome.path === undefined)(
     expect(errors).toEqual([]);
   },
 );
-
-function exerciseNamed(name: string) {
-  const exercise = findExercise(name);
-  assert(exercise);
-  return exercise;
-}
-
-async function showExercise(page: Page, name: string): Promise<void> {
-  const { page: chapter, title } = exerciseNamed(name);
-  await page.evaluate((hash) => location.assign(hash), `#learn/${chapter.replace('.md', '')}/${name}`);
-  await page.waitForFunction(
-    (text) => document.querySelector('.exercise h2')?.textContent === text,
-    { polling: 50 },
-    title,
-  );
-}
-
-const solution = (name: string) => answers[name]?.right[0]?.(startingText(exerciseNamed(name))) ?? '';
 
 describe.each(browsers.filter(({ path }) => path !== undefined))(
   'in $name',

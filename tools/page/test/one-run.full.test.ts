@@ -151,7 +151,7 @@ function testWorkspace(visit: Visit): void {
     const page = await visit('#cluster');
     await press(page, 'Propose A');
     await press(page, 'Theme');
-    await page.waitForFunction(() => sessionStorage.getItem('synod-cluster')?.includes('"propose"'));
+    await expectHash(page, '#cluster/paxos/');
     await page.reload();
     await expectText(page, 'collecting promises');
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark');

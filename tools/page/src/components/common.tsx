@@ -132,7 +132,7 @@ export function ErrorMessage({ problem }: { problem: Problem }): JSX.Element {
   const { file, line, column, message, excerpt } = problem;
   const location = [file, line, column].filter((part) => part !== undefined).join(':');
   return (
-    <p class="error" role="alert">
+    <p class={problem.isNote ? 'notice' : 'error'} role={problem.isNote ? 'status' : 'alert'}>
       {location !== '' && <code>{location}</code>} {message}
       {excerpt !== undefined && <code class="excerpt">{excerpt}</code>}
     </p>

@@ -10,6 +10,7 @@ import {
   simulateLog,
   toMemberLogs,
 } from '../simulation/log.js';
+import { obstacleOf } from '../simulation/paxos.js';
 import { Panel } from './common.js';
 import { MemberNetwork } from './member-network.js';
 
@@ -37,7 +38,8 @@ export function LogClusterDiagram({ scenario, setScenario }: LogClusterProps): J
       <LogToolbar
         {...{ scenario, setScenario, applyMoves, partitioned }}
         leader={logs.leader}
-        isNetworkEmpty={world.network.flights.length === 0}
+        isLeaderUp={logs.leader !== undefined && world.node(logs.leader).up}
+        isNetworkEmpty={world.network.flights.every((packet) => obstacleOf(packet, world, partitioned))}
       />
       <MemberNetwork {...{ world, partitioned }} members={scenario.cluster.acceptors} leader={logs.leader} />
       <div class="scroll">
@@ -73,6 +75,8 @@ type ApplyMoves = (...moves: readonly LogMove[]) => void;
 
 interface ToolbarProps extends LogClusterProps {
   readonly leader: string | undefined;
+  readonly isLeaderUp: boolean;
+  /** Whether no message can be delivered. */
   readonly isNetworkEmpty: boolean;
   readonly partitioned: readonly string[];
   readonly applyMoves: ApplyMoves;
@@ -82,6 +86,7 @@ function LogToolbar({
   scenario,
   setScenario,
   leader,
+  isLeaderUp,
   isNetworkEmpty,
   partitioned,
   applyMoves,
@@ -91,6 +96,12 @@ function LogToolbar({
   const isProposed = scenario.moves.some(
     (move) => move.move === 'propose' && move.commands.includes(command),
   );
+  const refusal = [
+    leader === undefined && 'No leader yet',
+    !isLeaderUp && `The leader ${leader} has crashed`,
+    !/^[^=]+=/.test(command.trim()) && 'Type key=value',
+    isProposed && 'Already submitted',
+  ].find((text) => text !== false);
   return (
     <p class="toolbar">
       <input
@@ -101,12 +112,12 @@ function LogToolbar({
       <button
         type="button"
         class="btn"
-        disabled={leader === undefined || isProposed}
+        disabled={refusal !== undefined}
         onClick={() =>
           leader !== undefined && applyMoves({ move: 'propose', node: leader, commands: [command] })
         }
       >
-        {leader === undefined ? 'No leader yet' : isProposed ? 'Already submitted' : `Submit to ${leader}`}
+        {refusal ?? `Submit to ${leader}`}
       </button>
       <button type="button" class="btn" onClick={() => setScenario(advanceTime(scenario))}>
         Advance time
@@ -192,6 +203,7 @@ function InFlightMessages({
         const { from, to, type, bal, slot } = messageId;
         const text = `${type}${bal === undefined ? '' : `, ballot ${bal}`}${slot === undefined ? '' : `, slot ${slot}`}`;
         const description = `${text} from ${from} to ${to}`;
+        const obstacle = obstacleOf(packet, world, partitioned);
         const drop = (): void => applyMoves({ move: 'lose', ...messageId });
         // Ignore the second click of a double click, because another message is under the pointer by then.
         return (
@@ -202,7 +214,8 @@ function InFlightMessages({
           >
             <button
               type="button"
-              disabled={partitioned.includes(from) || partitioned.includes(to)}
+              disabled={obstacle !== undefined}
+              title={obstacle}
               onClick={({ detail }) => detail < 2 && applyMoves({ move: 'deliver', ...messageId })}
             >
               <small>

@@ -2,7 +2,13 @@ import type { Cluster, NodeId, Phase } from '@synod/roles';
 import type { Move } from '@synod/simulator';
 import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { messageSelector, messageText, type Packet, type Simulation } from '../simulation/paxos.js';
+import {
+  messageSelector,
+  messageText,
+  obstacleOf,
+  type Packet,
+  type Simulation,
+} from '../simulation/paxos.js';
 import { type BallotState, clusterBallotState } from '../state/ballot-state.js';
 import { BallotDiagram, BallotLegend, colourClass, ValueMark } from './ballot-diagram.js';
 
@@ -335,13 +341,14 @@ interface MessageProps {
 /** An in-flight message. A click delivers it. */
 function InFlightMessage({
   packet,
-  context: { values, applyMove, partitioned },
+  context: { world, values, applyMove, partitioned },
   pointsLeft,
 }: MessageProps): JSX.Element {
   const { message, from, to } = packet;
   const text = messageText(message);
   const value = 'val' in message ? message.val : message.type === '1b' ? message.mval : undefined;
   const selector = messageSelector(packet);
+  const obstacle = obstacleOf(packet, world, partitioned);
   const drop = (): void => applyMove({ move: 'lose', ...selector });
   return (
     <span
@@ -352,7 +359,8 @@ function InFlightMessage({
     >
       <button
         type="button"
-        disabled={partitioned.has(from) || partitioned.has(to)}
+        disabled={obstacle !== undefined}
+        title={obstacle}
         aria-label={`deliver "${text}" from ${from} to ${to}`}
         // Ignore the second click of a double click, because another message may be under the pointer by then.
         onClick={({ detail }) => detail < 2 && applyMove({ move: 'deliver', ...selector })}

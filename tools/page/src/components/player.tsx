@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { Stepper, type StepperProps } from './common.js';
 
 /** Long enough to read a step. */
@@ -9,10 +9,15 @@ const stepMs = 1200;
 export function Player(props: StepperProps): JSX.Element {
   const { position, lastPosition, label, goTo } = props;
   const [isPlaying, setPlaying] = useState(false);
+  // Several players may write to one address, so each must start from its latest value.
+  const latestGoTo = useRef(goTo);
+  latestGoTo.current = goTo;
   useEffect(() => {
     if (position >= lastPosition) setPlaying(false);
     const timer =
-      isPlaying && position < lastPosition ? setTimeout(() => goTo(position + 1), stepMs) : undefined;
+      isPlaying && position < lastPosition
+        ? setTimeout(() => latestGoTo.current(position + 1), stepMs)
+        : undefined;
     return () => clearTimeout(timer);
   }, [isPlaying, position, lastPosition]);
   const move = (next: number): void => {

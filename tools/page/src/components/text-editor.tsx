@@ -13,6 +13,8 @@ interface EditorProps {
   readonly text: string;
   readonly problem: Problem | undefined;
   readonly onChange: (text: string) => void;
+  /** Called for every key. Without it, the browser asks before a reload drops what `onChange` has not had yet. */
+  readonly onInput?: (text: string) => void;
 }
 
 /** The delay before `onChange` is called: longer than the gap between keystrokes, but still responsive. */
@@ -46,7 +48,7 @@ function syntaxMarks({ doc }: EditorState, language: Language): DecorationSet {
 }
 
 /** An editor for one file, which highlights the location of an error. */
-export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.Element {
+export function TextEditor({ file, text, problem, onChange, onInput }: EditorProps): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   // Always call the latest `onChange`: the initial closure would hold stale contents of the other files.
@@ -63,6 +65,7 @@ export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.
     };
     const listener = EditorView.updateListener.of(({ docChanged }) => {
       if (!docChanged) return;
+      onInput?.(editor.state.doc.toString());
       clearTimeout(timer);
       timer = setTimeout(flush, debounceMs);
     });
@@ -82,7 +85,12 @@ export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.
       state: EditorState.create({ doc: text, extensions }),
     });
     view.current = editor;
+    const warn = (event: Event): void => {
+      if (timer !== undefined && onInput === undefined) event.preventDefault();
+    };
+    addEventListener('beforeunload', warn);
     return () => {
+      removeEventListener('beforeunload', warn);
       clearTimeout(timer);
       editor.destroy();
     };

@@ -53,25 +53,33 @@ const markdown = new Marked({
   },
 });
 
+interface ChapterProps {
+  readonly text: string;
+  readonly figures: BundledFiles['figures'];
+  /** The selected state of each picture, separated by dots. The last state may be left empty. */
+  readonly positions: string;
+  readonly setPositions: (positions: string) => void;
+}
+
 /** A page of docs/learn, with a live figure in place of each picture. Its HTML is trusted, because it comes only from the course's own text. */
-export function ChapterText({
-  text,
-  figures,
-}: {
-  text: string;
-  figures: BundledFiles['figures'];
-}): JSX.Element {
+export function ChapterText({ text, figures, positions, setPositions }: ChapterProps): JSX.Element {
   const html = useMemo(() => markdown.parse(text, { async: false }), [text]);
   const article = useRef<HTMLElement>(null);
+  const places = (): readonly HTMLElement[] => [...(article.current?.querySelectorAll('figure') ?? [])];
   useLayoutEffect(() => {
-    const places = [...(article.current?.querySelectorAll('figure') ?? [])];
-    for (const place of places) {
-      const figure = figures[place.dataset['name'] ?? ''];
-      if (figure !== undefined) render(<LiveFigure figure={figure} />, place);
-    }
+    const shown = places();
     return () => {
-      for (const place of places) render(null, place);
+      for (const place of shown) render(null, place);
     };
   }, [html]);
+  useLayoutEffect(() => {
+    const indexes = places().map((_, number) => /^\d+$/.exec(positions.split('.')[number] ?? '')?.[0] ?? '');
+    for (const [number, place] of places().entries()) {
+      const figure = figures[place.dataset['name'] ?? ''];
+      const goTo = (index: number): void => setPositions(indexes.with(number, String(index)).join('.'));
+      if (figure !== undefined)
+        render(<LiveFigure {...{ figure, goTo }} index={Number(indexes[number] || Infinity)} />, place);
+    }
+  });
   return <article ref={article} class="chapter" dangerouslySetInnerHTML={{ __html: html }} />;
 }

@@ -5,12 +5,15 @@ import { TextEditor } from '../components/text-editor.js';
 import type { SpecificationViewState } from '../types.js';
 import { useLatest } from '../worker/use-latest.js';
 import { DiagramQuiz } from './diagram-quiz.js';
-import { loadWork, saveWork, storedAnswers } from './progress.js';
+import { saveWork, storedAnswers } from './progress.js';
 import type { CourseExercise } from './types.js';
+import { type Answer, useAnswer } from './use-answer.js';
 
 interface PanelProps {
   readonly exercise: CourseExercise;
   readonly next: CourseExercise | undefined;
+  /** The names of the exercises that run this answer. */
+  readonly dependents: readonly string[];
   readonly onGraded: () => void;
   readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
@@ -21,42 +24,47 @@ export const exerciseRoute = ({ page, name }: CourseExercise): string => `#learn
 /** Grades an answer whenever it changes. A newer answer stops the grading of an older one. */
 function useGrade(
   { name }: CourseExercise,
-  text: string | undefined,
+  answer: Answer | undefined,
   onGraded: () => void,
 ): { readonly grade: Grade | undefined; readonly stop: () => void } {
-  const { input, result, problem, stop } = useLatest(text, async (worker, answer) => {
-    const grade = await worker.call('grade', name, { ...storedAnswers(), [name]: answer });
-    saveWork(name, { text: answer, hasPassed: grade.verdict === 'passed' });
+  const { input, result, problem, stop } = useLatest(answer, async (worker, { text }) => {
+    const answers = { ...storedAnswers(), [name]: text };
+    const grade = await worker.call('grade', name, answers);
+    // Further keys, or another tab, may have changed an answer meanwhile.
+    if (Object.entries(storedAnswers()).every(([other, stored]) => stored === answers[other]))
+      saveWork(name, { text, hasPassed: grade.verdict === 'passed' });
     onGraded();
     return grade;
   });
   const grade = result ?? (problem && { verdict: 'inconclusive', message: problem.message });
-  return { grade: input === text ? grade : undefined, stop };
+  return { grade: input === answer ? grade : undefined, stop };
 }
 
 /** One exercise: its editor, its grade and its hints. */
-export function ExercisePanel({ exercise, next, onGraded, openSpecification }: PanelProps): JSX.Element {
+export function ExercisePanel(props: PanelProps): JSX.Element {
+  const { exercise, next, dependents, onGraded, openSpecification } = props;
   const { name, file, given, start, diagrams } = exercise;
-  const [text, setText] = useState(() => loadWork(name)?.text);
-  const [resets, setResets] = useState(0);
-  const { grade, stop } = useGrade(exercise, text, onGraded);
+  const { answer, version, save, change, replace } = useAnswer(name, dependents, onGraded);
+  const text = answer?.text;
+  const { grade, stop } = useGrade(exercise, answer, onGraded);
   const problem = useMemo(
     () => (grade?.line === undefined ? undefined : { file, line: grade.line, message: grade.message }),
     [grade?.line, grade?.message],
   );
-  const change = (answer: string): void => {
-    saveWork(name, { text: answer, hasPassed: false });
-    setText(answer);
-  };
   const reset = (): void => {
-    if (!confirm('Discard your answer to this exercise?')) return;
-    change(start);
-    setResets(resets + 1);
+    if (confirm('Discard your answer to this exercise?')) replace(start);
   };
   return (
     <>
       {diagrams === undefined ? (
-        <TextEditor key={resets} file={file} text={text ?? start} problem={problem} onChange={change} />
+        <TextEditor
+          key={version}
+          file={file}
+          text={text ?? start}
+          problem={problem}
+          onChange={change}
+          onInput={save}
+        />
       ) : (
         <DiagramQuiz diagrams={diagrams} text={text ?? start} onChange={change} />
       )}

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
 import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { Player } from '../components/player.js';
 import { RunList } from '../components/run-list.js';
@@ -43,10 +42,10 @@ export function Picture({ figure: { hasList, rows, states }, index, goTo }: Pict
 }
 
 /** A figure whose run the reader can play and step through. */
-export function LiveFigure({ figure }: { figure: Figure }): JSX.Element {
+export function LiveFigure({ figure, index: selected, goTo }: PictureProps): JSX.Element {
   const { hasList, rows, states } = figure;
   const lastPosition = states.length - 1;
-  const [index, goTo] = useState(lastPosition);
+  const index = Math.min(selected, lastPosition);
   const { state = {} } = states[index] ?? {};
   return (
     <>

@@ -32,6 +32,16 @@ export function storedAnswers(): { readonly [exercise: string]: string } {
   );
 }
 
+/** Stores an answer. If it has changed, it loses its tick, and so do the exercises that run it. */
+export function saveAnswer(exercise: string, text: string, dependents: readonly string[]): void {
+  if (loadWork(exercise)?.text === text) return;
+  saveWork(exercise, { text, hasPassed: false });
+  for (const name of dependents) {
+    const work = loadWork(name);
+    if (work?.hasPassed === true) saveWork(name, { ...work, hasPassed: false });
+  }
+}
+
 export function saveWork(exercise: string, work: Work): void {
   try {
     localStorage.setItem(keyOf(exercise), JSON.stringify(work));

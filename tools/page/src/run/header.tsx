@@ -110,6 +110,11 @@ export function RunNotices({ scene }: { scene: Scene }): JSX.Element {
       {result !== undefined && (
         <VerdictMessage {...result} summary={[result.summary, ...remarks(scene)].join(' ')} />
       )}
+      {result?.states !== undefined && result.states.length > 0 && workspace.path.length > 1 && (
+        <p>
+          <a href={navigation.linkTo('specification', { find: false })}>Back to your own run</a>
+        </p>
+      )}
       {result === undefined && caption !== undefined && <VerdictMessage {...caption} unchecked={[]} />}
       {run.steps[0]?.isObserved === true && report !== undefined && (
         <p class={isViolation(report) ? 'error' : 'notice'}>

@@ -158,5 +158,8 @@ function replayProblem(
     };
   return label === undefined
     ? undefined
-    : { message: `${withoutNumber(label)} is not enabled in state ${last}, so the run stops there.` };
+    : {
+        message: `${withoutNumber(label)} is not enabled in state ${last}, so the run stops there.`,
+        isNote: true,
+      };
 }

@@ -69,6 +69,17 @@ export function appendLogMoves(scenario: LogScenario, ...newMoves: readonly LogM
   return { ...scenario, moves };
 }
 
+/** The numbers of moves at which a player stops. Syncs belong to the move before them, and so do further ticks. */
+export function logStops({ moves }: LogScenario): readonly number[] {
+  let previous = '';
+  const starts = moves.flatMap(({ move }, index) => {
+    const isPart = move === 'sync' || (move === 'tick' && previous === 'tick');
+    if (move !== 'sync') previous = move;
+    return isPart && index > 0 ? [] : [index];
+  });
+  return [...starts, moves.length];
+}
+
 /** Advances the clock until a member sends a message or 20 ticks have passed. */
 export function advanceTime(scenario: LogScenario): LogScenario {
   const { acceptors } = scenario.cluster;
@@ -117,7 +128,7 @@ export function toMemberLogs(world: LogSimulation): MemberLogs {
     if (action !== 'Execute') continue;
     memberLog?.set(s, { command, ballot: memberLog.get(s)?.ballot ?? b, isExecuted: true });
     for (const assignment of commands) {
-      const [name, value] = assignment.split('=');
+      const [name, value] = assignment.split(/=(.*)/s);
       if (name !== undefined && value !== undefined) stores.get(process)?.set(name, value);
     }
   }

@@ -110,6 +110,17 @@ function ballotOwner({ proposers }: Cluster, ballot: number): NodeId {
 
 export type Packet = Pick<InFlight, 'from' | 'to' | 'message'>;
 
+/** Why a message cannot be delivered now, if that is so. */
+export function obstacleOf(
+  { from, to }: Pick<Packet, 'from' | 'to'>,
+  world: { node(name: NodeId): { readonly up: boolean } },
+  isolated: Iterable<NodeId>,
+): string | undefined {
+  const cutOff = [...isolated].find((node) => node === from || node === to);
+  if (cutOff !== undefined) return `${cutOff} is isolated`;
+  return world.node(to).up ? undefined : `${to} has crashed`;
+}
+
 /** The fields by which a move identifies an in-flight message. */
 export function messageSelector({ from, to, message }: Packet): {
   from: NodeId;

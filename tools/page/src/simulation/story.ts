@@ -45,6 +45,8 @@ function partItems(
   for (const part of parts) {
     if (part.type === 'prose' || part.type === 'claim')
       items.push({ type: 'text', text: part.text, moves: applied });
+    if (part.type === 'ledgers')
+      items.push(...story.cluster.acceptors.map((node) => ledgerItem(story, node, items, applied)));
     if (part.type !== 'moves') continue;
     const { rows, world } = simulate(story, [...applied, ...part.moves]);
     // The schedule omits moves that were not enabled, and `row.moves` does not count them either.
@@ -54,4 +56,20 @@ function partItems(
     applied = scheduled;
   }
   return items;
+}
+
+/** An acceptor's promises and votes, each with the number of the item that tells of it. */
+function ledgerItem(
+  story: Story,
+  node: string,
+  items: readonly StoryItem[],
+  moves: readonly Move[],
+): StoryItem {
+  const entries = simulate(story, moves)
+    .rows.filter(({ lane, marker }) => lane === node && (marker === 'promise' || marker === 'vote'))
+    .map((row) => {
+      const step = 1 + items.findIndex((item) => item.type === 'step' && item.moves.length === row.moves);
+      return `${row.description} (step ${step})`;
+    });
+  return { type: 'text', text: `The ledger of ${node}: ${entries.join('; ') || 'empty'}.`, moves };
 }

@@ -1,32 +1,29 @@
 import type { Files } from '@synod/course/internal';
 import { clusterOf } from '@synod/roles';
-import { logScheduleText, type Move, scheduleText } from '@synod/simulator';
+import type { Move } from '@synod/simulator';
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { Panel, ViewHeader } from '../components/common.js';
 import { saveFile } from '../components/files.js';
 import { LogClusterDiagram } from '../components/log-cluster.js';
 import { laneOrder, PaxosClusterDiagram } from '../components/paxos-cluster.js';
+import { Player } from '../components/player.js';
 import { RunList } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
-import { type LogScenario, simulateLog } from '../simulation/log.js';
-import { appendMove, type ClusterSetup, simulate } from '../simulation/paxos.js';
+import { type ClusterRoute, clusterRoute } from '../simulation/cluster-route.js';
+import { type LogScenario, logStops, simulateLog } from '../simulation/log.js';
+import { appendMove, simulate } from '../simulation/paxos.js';
+import { formatSchedule, type Scenario, scenarioOf, scenarioRoute } from '../simulation/scenario.js';
 import { clusterBallotState } from '../state/ballot-state.js';
+import type { Navigation } from '../workspace/use-address.js';
 import { OwnClusterView } from './own-cluster.js';
 
-/** A single-decree Paxos cluster and its schedule of moves (simulator inputs), from the user or a scripted scenario. */
-export interface PaxosScenario extends ClusterSetup {
-  readonly moves: readonly Move[];
-}
-
-/** A single-decree or replicated-log cluster and its schedule of moves. */
-export type Scenario =
-  ({ readonly kind: 'paxos' } & PaxosScenario) | ({ readonly kind: 'log' } & LogScenario);
+type PaxosScenario = Extract<Scenario, { kind: 'paxos' }>;
 
 const proposers = ['p0', 'p1'];
 
 /** Three acceptors, and two proposers that are also learners. */
-export const initialPaxosScenario: Scenario = {
+const initialPaxosScenario: Scenario = {
   kind: 'paxos',
   cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'play', proposers, learners: proposers }),
   moves: [],
@@ -41,23 +38,10 @@ const initialLogScenario: Scenario = {
 };
 
 interface ClusterProps {
-  /** `own` and a seed select the cluster of the course. */
-  readonly route: readonly string[];
-  readonly setRoute: (route: readonly string[]) => void;
+  readonly navigation: Navigation;
   readonly answers: Files | undefined;
-  readonly cluster: Scenario;
-  readonly setScenario: (scenario: Scenario | ((current: Scenario) => Scenario)) => void;
-  /** Starts another simulation. The current one is kept as `previous`. */
-  readonly startScenario: (scenario: Scenario) => void;
-  readonly previous: Scenario | undefined;
   /** Shows the counterexample for a simpler, incorrect algorithm, given the name of its root module. */
   readonly showCounterexample: (root: string) => void;
-}
-
-export function formatSchedule(scenario: Scenario): string {
-  return scenario.kind === 'paxos'
-    ? scheduleText(scenario)
-    : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} });
 }
 
 /** A schedule from a file may have moves that are not enabled. They are skipped. */
@@ -67,42 +51,22 @@ function appliedMoves(scenario: Scenario): number {
 }
 
 export function ClusterView(props: ClusterProps): JSX.Element {
-  const {
-    route: [name, seed],
-    setRoute,
-    answers,
-  } = props;
-  if (name !== 'own') return <ProductionCluster {...props} />;
-  return (
-    <OwnClusterView
-      key={seed}
-      answers={answers}
-      seed={Number(seed) || 0}
-      setSeed={(next) => setRoute(['own', String(next)])}
-    >
-      <ClusterTabs {...props} current="own" />
-    </OwnClusterView>
-  );
+  const run = clusterRoute(props.navigation);
+  const tabs = <ClusterTabs navigation={props.navigation} current={run.kind} />;
+  if (run.kind !== 'own') return <ProductionCluster key={run.kind} {...props} {...{ run, tabs }} />;
+  return <OwnClusterView answers={props.answers} {...{ run, tabs }} />;
 }
 
-function ClusterTabs({ current, setRoute, startScenario }: ClusterProps & { current: string }): JSX.Element {
-  const tabs = [
-    ['Single-decree Paxos', initialPaxosScenario],
-    ['Replicated log', initialLogScenario],
-    ['Your code', undefined],
-  ] as const;
-  const select = (scenario: Scenario | undefined): void => {
-    setRoute(scenario === undefined ? ['own'] : []);
-    if (scenario !== undefined) startScenario(scenario);
-  };
+function ClusterTabs({ navigation, current }: { navigation: Navigation; current: string }): JSX.Element {
+  const tabs = { paxos: 'Single-decree Paxos', log: 'Replicated log', own: 'Your code' };
   return (
     <div class="tabs">
-      {tabs.map(([title, scenario]) => (
+      {Object.entries(tabs).map(([kind, title]) => (
         <button
-          key={title}
+          key={kind}
           type="button"
-          aria-pressed={current === (scenario?.kind ?? 'own')}
-          onClick={() => select(scenario)}
+          aria-pressed={current === kind}
+          onClick={() => navigation.setRoute(navigation.routes[`cluster/${kind}`] ?? [kind])}
         >
           {title}
         </button>
@@ -112,55 +76,68 @@ function ClusterTabs({ current, setRoute, startScenario }: ClusterProps & { curr
 }
 
 /** Lets the user drive a simulated cluster, which runs the production protocol code. */
-function ProductionCluster(props: ClusterProps): JSX.Element {
-  const { cluster: scenario, setScenario, startScenario, previous, showCounterexample } = props;
+function ProductionCluster(props: ClusterProps & { run: ClusterRoute; tabs: JSX.Element }): JSX.Element {
+  const { run, showCounterexample } = props;
+  const scenario = useMemo(() => {
+    if (run.token !== '') return scenarioOf(run.token);
+    return run.kind === 'log' ? initialLogScenario : initialPaxosScenario;
+  }, [run.token]);
   const { moves } = scenario;
   // A schedule does not record the implementation, so it would not reproduce a seeded bug.
   const hasSeededBug = scenario.kind === 'paxos' && scenario.protocol !== undefined;
   const skipped = useMemo(() => moves.length - appliedMoves(scenario), [scenario]);
+  const stops = useMemo(
+    () =>
+      scenario.kind === 'log'
+        ? logStops(scenario)
+        : [0, ...simulate(scenario, scenario.moves).rows.map((row) => row.moves)],
+    [scenario],
+  );
+  const lastPosition = stops.length - 1;
+  const position = Math.min(run.position ?? lastPosition, lastPosition);
+  const isAtEnd = position === lastPosition;
+  const shown = { ...scenario, moves: isAtEnd ? moves : moves.slice(0, stops[position]) } as Scenario;
+  const continueWith = (next: Scenario, isFork = !isAtEnd): void =>
+    run.change(scenarioRoute(next)[1] ?? '', isFork);
+  // The diagram knows which nodes are isolated.
+  const [resets, setResets] = useState(0);
+  const reset = (): void => {
+    continueWith({ ...scenario, moves: [] }, true);
+    setResets(resets + 1);
+  };
   const save = (): void => saveFile('schedule.ndjson', formatSchedule(scenario));
+  const player = <Player {...{ position, lastPosition }} goTo={run.goTo} />;
   return (
     <>
       <ViewHeader
-        headline={scenario.kind === 'paxos' ? paxosHeadline(scenario) : logHeadline(scenario)}
+        headline={shown.kind === 'paxos' ? paxosHeadline(shown) : logHeadline(shown)}
         description={<Instructions {...{ skipped, hasSeededBug, showCounterexample }} />}
       >
-        <ClusterTabs {...props} current={scenario.kind} />
-        <button
-          type="button"
-          class="btn"
-          disabled={moves.length === 0}
-          onClick={() => startScenario({ ...scenario, moves: [] })}
-        >
+        {props.tabs}
+        <button type="button" class="btn" disabled={moves.length === 0} onClick={reset}>
           Reset
         </button>
         <button type="button" class="btn" disabled={moves.length === 0 || hasSeededBug} onClick={save}>
           Save schedule
         </button>
-        {previous !== undefined && (
-          <button type="button" class="btn" onClick={() => startScenario(previous)}>
-            Restore previous run
-          </button>
-        )}
       </ViewHeader>
-      {scenario.kind === 'paxos' ? (
+      {shown.kind === 'paxos' ? (
         <PaxosCluster
-          {...scenario}
-          setScenario={(next) => setScenario({ kind: 'paxos', ...next })}
-          // Use an updater function, because two messages may be clicked before the next render.
-          applyMove={(move) =>
-            setScenario((current) =>
-              current.kind === 'paxos'
-                ? { ...current, moves: appendMove(current, current.moves, move) }
-                : current,
-            )
-          }
+          key={resets}
+          {...{ shown, position, player }}
+          whole={scenario as PaxosScenario}
+          goTo={run.goTo}
+          applyMove={(move) => continueWith({ ...shown, moves: appendMove(shown, shown.moves, move) })}
         />
       ) : (
-        <LogClusterDiagram
-          scenario={scenario}
-          setScenario={(next) => setScenario({ ...next, kind: 'log' })}
-        />
+        <>
+          {player}
+          <LogClusterDiagram
+            key={resets}
+            scenario={shown}
+            setScenario={(next) => continueWith({ ...next, kind: 'log' })}
+          />
+        </>
       )}
     </>
   );
@@ -183,38 +160,30 @@ function Instructions(
   );
 }
 
-interface PaxosProps extends PaxosScenario {
-  readonly setScenario: (scenario: PaxosScenario) => void;
+interface PaxosProps {
+  readonly whole: PaxosScenario;
+  /** The run up to `position`, which counts rows. */
+  readonly shown: PaxosScenario;
+  readonly position: number;
+  readonly player: JSX.Element;
+  readonly goTo: (position: number) => void;
   readonly applyMove: (move: Move) => void;
 }
 
-function PaxosCluster({ cluster, protocol, moves, setScenario, applyMove }: PaxosProps): JSX.Element {
-  const simulation = useMemo(() => simulate({ cluster, protocol }, moves), [cluster, protocol, moves]);
-  const { rows, values, start } = simulation;
-  const rewindTo = (row: number): void =>
-    setScenario({ cluster, protocol, moves: moves.slice(0, rows[row]?.moves ?? 0) });
-  const last = rows.findLast((row) => row.marker !== 'stuttering' && row.marker !== 'crash');
+function PaxosCluster({ whole, shown, position, player, goTo, applyMove }: PaxosProps): JSX.Element {
+  const { cluster } = whole;
+  const { rows, values, start } = useMemo(() => simulate(whole, whole.moves), [whole]);
+  const simulation = useMemo(() => ({ ...simulate(shown, shown.moves), values }), [whole, position]);
+  const last = rows
+    .slice(0, position)
+    .findLast((row) => row.marker !== 'stuttering' && row.marker !== 'crash');
   const before = last && (rows[rows.indexOf(last) - 1]?.state ?? start);
   return (
     <div class="two-columns">
-      <Panel
-        title="Steps"
-        aside={
-          rows.length > 0 && (
-            <button type="button" class="link" onClick={() => rewindTo(rows.length - 2)}>
-              Undo
-            </button>
-          )
-        }
-      >
+      <Panel title="Steps">
+        {player}
         {rows.length === 0 && <p class="muted">Click Propose on p0 or p1 to start.</p>}
-        <RunList
-          laneOrder={laneOrder(cluster)}
-          rows={rows}
-          position={rows.length}
-          values={values}
-          goTo={(position) => rewindTo(position - 1)}
-        />
+        <RunList laneOrder={laneOrder(cluster)} {...{ rows, position, values, goTo }} />
         {rows.length > 0 && <p class="muted small">Small dots and dashes mark stuttering steps.</p>}
       </Panel>
       <div class="current">

@@ -12,7 +12,7 @@ const maxTraceRows = 1000;
 
 interface CoverageProps {
   readonly coverage: CoverageReport;
-  /** Opens a behaviour in the specification view. Undefined if the model is not bundled with the page. */
+  /** Opens a behaviour in the specification view. Undefined if the page lacks the model. */
   readonly openBehaviour: ((behaviour: readonly string[]) => void) | undefined;
 }
 
@@ -147,7 +147,8 @@ function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Elemen
 
 /** Rounds down, so that 100 means full coverage. */
 function percentText({ taken: covered, total }: CoverageCount): string {
-  return total === 0 ? '100' : (Math.floor((covered * 1000) / total) / 10).toFixed(1);
+  const tenths = Math.floor((covered * 1000) / Math.max(1, total));
+  return tenths === 0 && covered > 0 ? '<0.1' : (tenths / 10).toFixed(1);
 }
 
 /** Draws one stacked bar per row: the covered fraction, followed by the possibly covered fraction. */
@@ -175,7 +176,7 @@ function CountTable({
                   <i class="possibly-covered" style={width(possiblyCovered)} />
                 </span>
               </td>
-              <td>{percentText(count)}%</td>
+              <td>{total === 0 ? '–' : `${percentText(count)}%`}</td>
               <td>
                 {thousands(covered)} of {thousands(total)}
                 {possiblyCovered > 0 && `, ${thousands(possiblyCovered)} possibly covered`}

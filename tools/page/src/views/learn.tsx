@@ -10,8 +10,9 @@ import type { Problem, SpecificationViewState } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
 
 interface LearnProps {
-  /** The name of a page of docs/learn, and the name of an exercise. */
+  /** The name of a page of docs/learn, the name of an exercise, and the positions of the page's pictures. */
   readonly route: readonly string[];
+  readonly setRoute: (route: readonly string[]) => void;
   readonly figures: BundledFiles['figures'];
   readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
@@ -38,7 +39,8 @@ export function LearnView(props: LearnProps): JSX.Element {
 
 function CoursePage({
   course,
-  route: [pageName = '', exerciseName],
+  route: [pageName = '', exerciseName = '', positions = ''],
+  setRoute,
   figures,
   openSpecification,
 }: LearnProps & { course: Course }): JSX.Element {
@@ -56,7 +58,20 @@ function CoursePage({
   return (
     <div class={exercises.length === 0 ? 'learn text-only' : 'learn'}>
       <ChapterLinks {...{ course, page }} />
-      <ChapterText figures={figures} text={course.pages[page] ?? ''} />
+      {exercise !== undefined && (
+        <button
+          type="button"
+          class="link to-exercise"
+          onClick={() => document.querySelector('.exercise')?.scrollIntoView()}
+        >
+          Go to the exercises
+        </button>
+      )}
+      <ChapterText
+        {...{ figures, positions }}
+        text={course.pages[page] ?? ''}
+        setPositions={(moved) => setRoute([page, exerciseName, moved])}
+      />
       {exercise !== undefined && (
         <section class="exercise" aria-label="Exercises">
           <ExerciseLinks exercises={exercises} current={exercise} />
@@ -69,6 +84,9 @@ function CoursePage({
           ) : (
             <ExercisePanel
               key={exercise.name}
+              dependents={course.exercises
+                .filter(({ uses }) => uses?.includes(exercise.file))
+                .map(({ name }) => name)}
               onGraded={() => setGradeCount((count) => count + 1)}
               {...{ exercise, next, openSpecification }}
             />

@@ -7,47 +7,42 @@ import { laneOrder, PaxosClusterDiagram } from '../components/paxos-cluster.js';
 import { Player } from '../components/player.js';
 import { RunList } from '../components/run-list.js';
 import { storedAnswers } from '../learn/progress.js';
+import type { ClusterRoute } from '../simulation/cluster-route.js';
 import { ownCluster, ownRows, ownSimulation } from '../simulation/own-cluster.js';
-import { useLatest } from '../worker/use-latest.js';
+import { useOwnRun } from '../simulation/use-own-run.js';
 
 interface OwnClusterProps {
-  /** The seed of one of the grader's runs, or 0 for a run that the learner steps by hand. */
-  readonly seed: number;
-  readonly setSeed: (seed: number) => void;
+  /** Its token is the seed of one of the grader's runs, or has the learner's own moves. */
+  readonly run: ClusterRoute;
   /** The answers that `synod learn` has embedded, by the names of their exercises. They replace those that the browser has stored. */
   readonly answers: Files | undefined;
   /** The choice between the clusters. */
-  readonly children: ComponentChildren;
+  readonly tabs: JSX.Element;
 }
 
 /** Lets the learner watch and step the cluster of exercise 8.6, which runs their own code in a worker. */
-export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterProps): JSX.Element {
-  const [request, setRequest] = useState<number | readonly ClusterMove[]>(seed > 0 ? seed : []);
-  const [at, goTo] = useState<number>();
-  const {
-    input,
-    result: run,
-    problem,
-    stop,
-  } = useLatest(request, (worker, moves) => worker.call('runCluster', answers ?? storedAnswers(), moves));
+export function OwnClusterView({ run: route, answers, tabs }: OwnClusterProps): JSX.Element {
+  const { token, goTo } = route;
+  const code = answers ?? storedAnswers();
+  const { run, position, problem, isRunning, applyMove, start, stop } = useOwnRun(route, code);
   const { steps = [], failure, trace = '' } = run ?? {};
   const rows = useMemo(() => (run ? ownRows(run) : []), [run]);
-  const isToWatch = typeof input === 'number' && failure === undefined;
-  const position = Math.min(at ?? (isToWatch ? 0 : steps.length), steps.length);
-  const shown = steps.slice(0, position).map(({ move }) => move);
-  const applyMove = (move: ClusterMove): void => {
-    // A second click may come before the result of the first.
-    setRequest((pending) => [...(pending === input || typeof pending === 'number' ? shown : pending), move]);
-    goTo(undefined);
+  // The diagram knows which nodes are isolated.
+  const [resets, setResets] = useState(0);
+  const reset = (): void => {
+    start(0);
+    setResets(resets + 1);
   };
+  const isWritten = Object.hasOwn(code, 'cluster');
+  const hasEnded = isWritten && failure !== undefined && position === steps.length;
   return (
     <>
-      <Verdict run={run}>
-        {children}
-        <button type="button" class="btn" onClick={() => setSeed(seed + 1)}>
+      <Verdict run={run} isWritten={isWritten}>
+        {tabs}
+        <button type="button" class="btn" onClick={() => start((Number(token) || 0) + 1)}>
           Random run
         </button>
-        <button type="button" class="btn" disabled={steps.length === 0} onClick={() => setRequest([])}>
+        <button type="button" class="btn" disabled={Number(token) === 0} onClick={reset}>
           Reset
         </button>
         <button
@@ -64,7 +59,7 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
         <Panel title="Steps">
           <Player {...{ position, goTo }} lastPosition={steps.length} />
           <RunList {...{ rows, position, goTo }} laneOrder={laneOrder(ownCluster)} values={['A', 'B']} />
-          {input !== request && (
+          {isRunning && (
             <Progress>
               Running your code.{' '}
               <button type="button" class="link" onClick={stop}>
@@ -76,11 +71,17 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
         <div class="current">
           {run !== undefined && (
             <Panel title="Current state">
-              <PaxosClusterDiagram
-                cluster={ownCluster}
-                simulation={ownSimulation(run, position)}
-                applyMove={(move) => applyMove(move as ClusterMove)}
-              />
+              {hasEnded && steps.length > 0 && (
+                <p class="muted">The run ends here. Select an earlier step to try another move.</p>
+              )}
+              <fieldset class="plain" disabled={hasEnded || !isWritten}>
+                <PaxosClusterDiagram
+                  key={resets}
+                  cluster={ownCluster}
+                  simulation={ownSimulation(run, position)}
+                  applyMove={(move) => applyMove(move as ClusterMove)}
+                />
+              </fieldset>
             </Panel>
           )}
         </div>
@@ -89,14 +90,14 @@ export function OwnClusterView({ seed, setSeed, answers, children }: OwnClusterP
   );
 }
 
-function Verdict({
-  run,
-  children,
-}: {
+function Verdict(props: {
   run: ClusterRun | undefined;
+  isWritten: boolean;
   children: ComponentChildren;
 }): JSX.Element {
-  const { steps = [], failure } = run ?? {};
+  const { run, isWritten, children } = props;
+  const { steps = [] } = run ?? {};
+  const failure = isWritten ? run?.failure : undefined;
   const [headline, ...details] = failure?.split('\n') ?? [];
   const verdict =
     steps.length === 0
@@ -104,7 +105,9 @@ function Verdict({
       : 'The Paxos kit accepts this run of your cluster.';
   return (
     <ViewHeader
-      headline={headline ?? (run ? verdict : 'Your cluster')}
+      headline={
+        isWritten ? (headline ?? (run ? verdict : 'Your cluster')) : 'You have not written your cluster yet.'
+      }
       isViolation={failure !== undefined}
       description={
         <>

@@ -18,6 +18,7 @@ import { StateProblems, ValencePanel } from '../run/state-panels.js';
 import { type Scene, type SceneProps, useScene } from '../run/use-scene.js';
 import { toBallotState } from '../state/ballot-state.js';
 import type { EnabledStep } from '../types.js';
+import { FileNotices } from '../workspace/file-notices.js';
 import { changedFiles, hasRootModule } from '../workspace/workspace.js';
 
 /** Shows one run: for the selected step, its English, its TLA+, its TypeScript and its steps at the levels above. */
@@ -65,6 +66,7 @@ function RunView(props: SceneProps): JSX.Element {
   return (
     <div class="run-view">
       <RunHeader scene={scene} />
+      <FileNotices {...{ library, workspace }} />
       <RunNotices scene={scene} />
       <div class={step ? 'run-columns' : ''}>
         {step && <RunColumn {...{ scene, step }} />}

@@ -16,8 +16,21 @@ const entryPoints = [
   ['code', 'I read code', 'Compare TLA+ with TypeScript'],
 ] as const;
 
+/** Without a model, these links would show whichever is open. */
+const paxosRoutes: { readonly [view: string]: string } = {
+  specification: 'specification/MCPaxosTiny',
+  refinement: 'refinement/MCPaxosTiny',
+  code: 'refinement/MCPaxosTiny',
+};
+
 /** The start screen: steps through one example bug, and links to the other views. */
-export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
+export function StartView({
+  result,
+  isPaxosOpen,
+}: {
+  result: ValidatedTrace;
+  isPaxosOpen: boolean;
+}): JSX.Element {
   const { report, allowed: matchedSteps } = result;
   const conditions = falseConjuncts(report);
   const { divergence } = report;
@@ -41,7 +54,7 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
         </p>
         <nav aria-label="Getting started">
           {entryPoints.map(([view, audience, goal]) => (
-            <a key={view} href={`#${view}`}>
+            <a key={view} href={`#${(!isPaxosOpen && paxosRoutes[view]) || view}`}>
               <span>{audience}</span>
               <b>{goal}</b>
             </a>

@@ -8,8 +8,8 @@ import { LogClusterDiagram } from '../components/log-cluster.js';
 import { PaxosClusterDiagram } from '../components/paxos-cluster.js';
 import { logStoryItems } from '../simulation/log.js';
 import { appendMove, simulate } from '../simulation/paxos.js';
+import type { Scenario } from '../simulation/scenario.js';
 import { type StoryItem, storyBranches, storyItems } from '../simulation/story.js';
-import type { Scenario } from './cluster.js';
 
 interface StoriesProps {
   /** The name of the story (a scripted scenario), the position in it, and the selected branch (one of its alternative endings). */

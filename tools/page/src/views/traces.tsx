@@ -65,8 +65,8 @@ export function TracesView({ library, navigation, validation, isReport }: Traces
   const isShared = hasGivenRun(workspace) && workspace.find !== true;
   const steps = { path: [], states: undefined, from: undefined, find: false, off: [] };
   const controls: TraceControls = {
-    at: isShared ? workspace.at : undefined,
-    onMove: (at) => isShared && update({ at }),
+    at: isShared ? workspace.at : workspace.event,
+    onMove: (at) => update(isShared ? { at } : { event: at }),
     linkTo: hasRootModule(workspace.source)
       ? (fields) => linkTo('specification', { ...steps, ...fields })
       : undefined,
@@ -113,7 +113,10 @@ function NoTrace({ library, navigation, isReport }: Omit<TracesProps, 'validatio
       <p class="muted">
         This is an example. To validate a trace of your own, open it or drop it on this page.
       </p>
-      <TraceResult result={exampleResult} controls={{ linkTo }} />
+      <TraceResult
+        result={exampleResult}
+        controls={{ linkTo, at: navigation.workspace.event, onMove: (event) => navigation.update({ event }) }}
+      />
     </>
   );
 }

@@ -46,8 +46,13 @@ export const runOwnCluster = (answers: Files, run: number | readonly ClusterMove
   runCluster(answerFiles(answers), run);
 
 /** Grades an answer to an exercise of the course. */
-export function gradeExercise(name: string, answers: Files): Promise<Grade> {
+export async function gradeExercise(name: string, answers: Files): Promise<Grade> {
   const exercise = findExercise(name);
   if (exercise?.grader === undefined) throw new Error(`the exercise ${name} cannot be graded in a browser`);
+  if (answers[name]?.trim() === '')
+    return {
+      verdict: 'failed',
+      message: 'The answer is empty. "Start this exercise again" restores the text.',
+    };
   return gradeWith(exercise.grader, exercise, answerFiles(answers));
 }

@@ -13,6 +13,7 @@ import type {
   ValenceLevels,
   ValidatedTrace,
 } from '../types.js';
+import { checkFiles } from './check-files.js';
 import { describeCourse, gradeExercise, runOwnCluster } from './course.js';
 import { Explainer } from './explain.js';
 import { evaluateAlong } from './expressions.js';
@@ -40,6 +41,7 @@ export interface WorkerApi {
   valenceLevels(state: number): ValenceLevels | undefined;
   evaluateAlong: Resolved<typeof evaluateAlong>;
   continueToViolation: Resolved<typeof continueToViolation>;
+  checkFiles: Resolved<typeof checkFiles>;
   course(): Course;
   grade: Resolved<typeof gradeExercise>;
   runCluster: Resolved<typeof runOwnCluster>;
@@ -105,6 +107,7 @@ const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<Worke
   continueToViolation,
   validate: validateTraceFiles,
   validatePaxosRun,
+  checkFiles,
   course: describeCourse,
   grade: gradeExercise,
   runCluster: runOwnCluster,

@@ -7,6 +7,8 @@ interface Latest<Input, Result> {
   readonly input?: Input;
   readonly result?: Result;
   readonly problem?: Problem;
+  /** The last result, even if a later computation has failed. */
+  readonly lastResult?: Result | undefined;
 }
 
 /**
@@ -27,8 +29,8 @@ export function useLatest<Input, Result>(
     if (worker.isBusy) worker.stop();
     if (input === undefined) return;
     run(worker, input).then(
-      (result) => setLatest({ input, result }),
-      (error: unknown) => setLatest({ input, problem: problemOf(error) }),
+      (result) => setLatest({ input, result, lastResult: result }),
+      (error: unknown) => setLatest(({ lastResult }) => ({ input, lastResult, problem: problemOf(error) })),
     );
   }, [input]);
   return { ...latest, stop: () => worker.fail('Stopped.') };

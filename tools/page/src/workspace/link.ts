@@ -63,7 +63,7 @@ export function placeOfFiles(workspace: Workspace, library: Library): ReturnType
 }
 
 export function linkTo(view: string, workspace: Workspace, library: Library): string {
-  const { source, path, off, expressions, find, from, at, action, line } = workspace;
+  const { source, path, off, expressions, find, from, at, event, action, line } = workspace;
   const tokens = fileTokens(workspace, library);
   const entry =
     library.entries.length === 0 ? undefined : (library.entries[workspace.entry ?? -1]?.name ?? '');
@@ -72,6 +72,7 @@ export function linkTo(view: string, workspace: Workspace, library: Library): st
     find: find === true ? 1 : undefined,
     from,
     at,
+    event,
     action,
     line,
     off,
@@ -119,6 +120,7 @@ export function workspaceAt(
   return {
     ...files,
     at: toIndex(query.get('at')),
+    event: toIndex(query.get('event')),
     from: toIndex(query.get('from')),
     line: toIndex(query.get('line')),
     path: isSearch ? [] : path,

@@ -1,5 +1,8 @@
+import { counted } from '@synod/tla/internal';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { formatRoute, linkTo, parseAddress, workspaceAt } from './link.js';
+import { dropsFiles, dropsSteps } from './lost-work.js';
+import { readStored, writeStored } from './tab-storage.js';
 import { entryWorkspace, type Library, type Workspace } from './workspace.js';
 
 /** What the page shows. */
@@ -12,14 +15,44 @@ interface Place {
   readonly problem?: string;
 }
 
-export interface Navigation extends Place {
-  /** Changes the workspace within the current history entry. */
+/** A run or files that something else has replaced. */
+interface Work {
+  readonly address: string;
+  readonly title: string;
+}
+
+/** What a tab remembers besides its address. */
+interface Memory {
+  /** The last route of each view without a workspace, and of each cluster. */
+  readonly routes: { readonly [name: string]: readonly string[] };
+  /** The latest first. The browser's history is not enough, because going back and on discards its later entries. */
+  readonly earlier: readonly Work[];
+}
+
+/**
+ * Every run follows one rule: it is part of the address. Selecting a step, or adding one at the end, changes the
+ * current history entry. Whatever drops steps or files adds an entry, and can be undone.
+ */
+export interface Navigation extends Place, Memory {
+  /** What the last change has dropped. */
+  readonly replaced: Work | undefined;
+  readonly dismiss: () => void;
+  /** Includes the changes since the last render. */
+  readonly latest: () => Place;
   readonly update: (changes: Partial<Workspace>) => void;
-  /** Adds a history entry, so that the back button restores the previous files and run. */
-  readonly open: (view: string, workspace?: Workspace) => void;
+  /** Adds a history entry. */
+  readonly open: (view: string, workspace?: Workspace, route?: readonly string[]) => void;
   readonly setRoute: (route: readonly string[]) => void;
   readonly linkTo: (view: string, changes?: Partial<Workspace>) => string;
 }
+
+const maxEarlier = 100;
+
+const clusterTitles: { readonly [kind: string]: string } = {
+  paxos: 'single-decree Paxos',
+  log: 'the replicated log',
+  own: 'your code',
+};
 
 /** The views whose address describes the workspace, by each of their names. */
 const runViews: ReadonlyMap<string, string> = new Map([
@@ -55,54 +88,109 @@ function initialPlace(library: Library, views: readonly string[]): Place {
   return placeAt(location.hash, placeAt(link, first, library, views).workspace, library, views);
 }
 
-/**
- * Keeps the page's address and its history in step with the view and the workspace.
- *
- * @param views their names, beginning with the one for an address that names none
- */
-export function useAddress(library: Library, views: readonly string[]): Navigation {
-  const [place, setPlace] = useState(() => initialPlace(library, views));
-  const { view, route, workspace, problem } = place;
+const addressOf = ({ view, route, workspace }: Place, library: Library): string =>
+  runViews.has(view) ? linkTo(view, workspace, library) : formatRoute([view, ...route]);
+
+/** @param isEdit whether the change comes from within a view, whose editor can undo changes of text */
+function droppedWork(before: State, after: Place, isEdit: boolean, library: Library): Work | undefined {
+  const { workspace } = before;
+  if (
+    dropsSteps(workspace, after.workspace) ||
+    (!isEdit && dropsFiles(workspace, after.workspace, library))
+  ) {
+    const steps = counted(workspace.path.length - (workspace.from === undefined ? 1 : 0), 'step');
+    const parts = [workspace.source.root, ...workspace.traces.map(({ name }) => name)];
+    const title = [...parts, ...(workspace.path.length > 0 ? [steps] : [])].join(', ');
+    const view = before.view === 'logs' ? 'logs' : 'specification';
+    return { address: linkTo(view, workspace, library), title };
+  }
+  const [kind = '', token] = after.route;
+  const route = before.routes[`cluster/${kind}`] ?? [];
+  // A seed needs no keeping.
+  if (isEdit || after.view !== 'cluster' || /^\d*$/.test(route[1] ?? '') || route[1] === token)
+    return undefined;
+  return { address: formatRoute(['cluster', ...route]), title: `a run of ${clusterTitles[kind]}` };
+}
+
+type State = Place & Memory & Pick<Navigation, 'replaced'>;
+
+function movedTo(before: State, after: Place, isEdit: boolean, library: Library): State {
+  const dropped = droppedWork(before, after, isEdit, library);
+  const { view, route, workspace, problem } = after;
+  const others = before.earlier.filter(({ address }) => address !== dropped?.address);
+  return {
+    view,
+    route,
+    workspace,
+    ...(problem !== undefined && { problem }),
+    routes: {
+      ...before.routes,
+      [view]: route,
+      ...(view === 'cluster' && { [`cluster/${route[0]}`]: route }),
+    },
+    earlier: dropped === undefined ? before.earlier : [dropped, ...others].slice(0, maxEarlier),
+    replaced: dropped ?? (isEdit ? before.replaced : undefined),
+  };
+}
+
+/** Keeps the current history entry in step with the state. */
+function useHistoryEntry(state: State, library: Library): void {
   const written = useRef({ key: '', time: 0 });
-  const addressOf = (target: Place): string =>
-    runViews.has(target.view)
-      ? linkTo(target.view, target.workspace, library)
-      : formatRoute([target.view, ...target.route]);
-  const write = (): void =>
-    history.replaceState(
-      { ...history.state, link: linkTo('specification', workspace, library) },
-      '',
-      addressOf(place),
-    );
+  const { route, workspace, routes, earlier } = state;
+  useLayoutEffect(() => writeStored('memory', { routes, earlier }), [routes, earlier]);
   useLayoutEffect(() => {
-    if (problem !== undefined) return undefined;
-    const key = addressOf({ ...place, workspace: { ...workspace, at: undefined } });
+    if (state.problem !== undefined) return undefined;
+    const unplaced = {
+      route: route.slice(0, 2),
+      workspace: { ...workspace, at: undefined, event: undefined },
+    };
+    const key = addressOf({ ...state, ...unplaced }, library);
     const wait =
       key === written.current.key ? written.current.time + minPositionIntervalMs - performance.now() : 0;
     const flush = (): void => {
       written.current = { key, time: performance.now() };
-      write();
+      const link = linkTo('specification', workspace, library);
+      history.replaceState({ ...history.state, link }, '', addressOf(state, library));
     };
     if (wait <= 0) return flush();
     const timer = setTimeout(flush, wait);
     return () => clearTimeout(timer);
-  }, [place]);
+  }, [state]);
+}
+
+/** @param views their names, beginning with the one for an address that names none */
+export function useAddress(library: Library, views: readonly string[]): Navigation {
+  const [state, setState] = useState(() => {
+    const place = initialPlace(library, views);
+    const memory = readStored<Memory>('memory', { routes: {}, earlier: [] });
+    return movedTo({ ...place, ...memory, replaced: undefined }, place, false, library);
+  });
+  const latest = useRef(state);
+  const go = (changes: Partial<Place>, kind: 'edit' | 'open' | 'link'): void => {
+    const before = latest.current;
+    const { view, route, workspace } = before;
+    const next = movedTo(before, { view, route, workspace, ...changes }, kind === 'edit', library);
+    if (kind === 'open' || (kind === 'edit' && next.earlier !== before.earlier))
+      history.pushState(null, '', addressOf(next, library));
+    setState((latest.current = next));
+  };
+  useHistoryEntry(state, library);
   useLayoutEffect(() => {
     addEventListener('hashchange', ({ newURL }) =>
-      setPlace((current) => placeAt(new URL(newURL).hash, current.workspace, library, views)),
+      go(placeAt(new URL(newURL).hash, latest.current.workspace, library, views), 'link'),
     );
   }, []);
   return {
-    ...place,
-    update: (changes) =>
-      setPlace((current) => ({ ...current, workspace: { ...current.workspace, ...changes } })),
-    open(next, opened = workspace) {
-      const target = { view: next, route: next === view ? route : [], workspace: opened };
-      history.pushState(null, '', addressOf(target));
-      setPlace(target);
-    },
-    setRoute: (next) => setPlace((current) => ({ ...current, route: next })),
-    linkTo: (next, changes) =>
-      runViews.has(next) ? linkTo(next, { ...workspace, ...changes }, library) : formatRoute([next]),
+    ...state,
+    latest: () => latest.current,
+    dismiss: () => setState((latest.current = { ...latest.current, replaced: undefined })),
+    update: (changes) => go({ workspace: { ...latest.current.workspace, ...changes } }, 'edit'),
+    open: (view, workspace = latest.current.workspace, route = []) => go({ view, workspace, route }, 'open'),
+    setRoute: (route) => go({ route }, 'edit'),
+    linkTo: (view, changes) =>
+      addressOf(
+        { view, route: state.routes[view] ?? [], workspace: { ...state.workspace, ...changes } },
+        library,
+      ),
   };
 }

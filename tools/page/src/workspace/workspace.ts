@@ -26,6 +26,8 @@ export interface Workspace {
   readonly states?: readonly StateText[] | undefined;
   /** The selected position, counted in events while the run is that of a trace. Undefined for the end. */
   readonly at?: number | undefined;
+  /** The position in the Traces view, while the run is not that of the trace it shows. */
+  readonly event?: number | undefined;
   /** Whether to search for a counterexample, which then takes the place of the run. */
   readonly find?: boolean | undefined;
   /** A bundled action to show instead of the selected step's, and a line of it to highlight. */

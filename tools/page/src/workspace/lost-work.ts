@@ -1,0 +1,23 @@
+// Decides whether going from one place to another drops something that the user has made.
+import { changedFiles, type Library, originalOf, type Workspace } from './workspace.js';
+
+/** The steps that the user has taken. Their numbers change with the specification, and so does that of the first state. */
+function ownSteps({ path, from }: Workspace): readonly string[] {
+  const labels = path.map((label) => label.replace(/~-?\d+$/, ''));
+  return from === undefined ? labels.slice(1) : [String(from), ...labels];
+}
+
+export function dropsSteps(before: Workspace, after: Workspace): boolean {
+  const kept = before.source.root === after.source.root ? ownSteps(after) : [];
+  return ownSteps(before).some((label, index) => label !== kept[index]);
+}
+
+export function dropsFiles(before: Workspace, after: Workspace, library: Library): boolean {
+  const filesOf = ({ source, entry, traces }: Workspace): readonly string[] => {
+    const original = originalOf(library, source.root, entry);
+    const files = [...changedFiles(source, original.source), ...(traces === original.traces ? [] : traces)];
+    return files.map(({ text }) => text);
+  };
+  const kept = filesOf(after);
+  return filesOf(before).some((text) => text !== '' && !kept.includes(text));
+}
