@@ -24,18 +24,6 @@ export function groupFiles(files: readonly OpenedFile[]): FileGroups {
   };
 }
 
-/** @throws Error unless a line of each file is a JSON object. A process that logged nothing leaves a blank file. */
-export function requireEvents(traces: readonly OpenedFile[]): void {
-  const written = traces.filter(({ text }) => /\S/.test(text));
-  const other = (written.length > 0 ? written : traces).find(
-    ({ text }) => !/^[ \t]*\{.*\}[ \t]*$/m.test(text),
-  );
-  if (other !== undefined)
-    throw new Error(
-      `${other.name} is no module, cfg file or trace. If it is a log, open it with its mapping.`,
-    );
-}
-
 export const isSchedule = (text: string): boolean => /^\s*\{"schedule"/.test(text);
 
 /** Recognizes a mapping by its two required fields, so that one with a syntax error is still reported as a mapping. */

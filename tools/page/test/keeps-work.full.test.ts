@@ -74,6 +74,7 @@ function testFiles(visit: Visit): void {
     const link = await hashOf(page);
     for (const files of [
       { 'notes.txt': 'my password' },
+      { 'settings.json': '{"token":"secret"}' },
       { 'Empty.tla': '' },
       { 'Bank.tla': 'Dear reader,' },
       { 'Bank.tla': bank['Bank.tla'].replace('Init ==', 'Init == ==') },
@@ -88,6 +89,29 @@ function testFiles(visit: Visit): void {
       expect(await hashOf(page)).toBe(link);
     }
     await expectText(page, 'state 4 of 4');
+  });
+
+  it('opens an indented trace, and a log before its mapping, but pastes no file into the editor', async () => {
+    const page = await withThreeSteps(visit);
+    const link = await hashOf(page);
+    await page.$eval('.cm-line', (line) => {
+      line.scrollIntoView();
+      const { x: clientX, y: clientY } = line.getBoundingClientRect();
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(['my password'], 'notes.txt'));
+      line.dispatchEvent(
+        new DragEvent('drop', { dataTransfer, clientX, clientY, bubbles: true, cancelable: true }),
+      );
+    });
+    await expectText(page, 'not opened');
+    expect([await hashOf(page), (await textOf(page)).includes('my password')]).toEqual([link, false]);
+    const itf = { vars: ['balance'], states: [{ balance: 1 }] };
+    await drop(page, { 'run.itf.json': JSON.stringify(itf, null, 2) });
+    await expectHash(page, '^#logs');
+    await drop(page, { 'app.log': 'ann reads\n' });
+    await expectText(page, 'open its mapping next');
+    await drop(page, { 'map.json': '{"map": 1, "lines": []}' });
+    await page.locator('.view-header ::-p-text(app.log)').wait();
   });
 
   it('keeps the run for a new version, and can undo another module, a fork and a search', async () => {
@@ -201,6 +225,12 @@ function testClusters(visit: Visit): void {
       await press(page, target);
     await page.reload();
     await expectText(page, 'Messages in flight');
+    await press(page, 'Synod');
+    await press(page, 'Inject faults');
+    await expectText(page, 'Messages in flight');
+    await page.evaluate(() => location.assign(location.hash.slice(0, -20)));
+    await expectText(page, 'incomplete or damaged');
+    await press(page, 'Cluster');
     await press(page, 'Single-decree Paxos');
     await expectText(page, '1 of 3');
     await click(page, '.acceptor button');
@@ -248,6 +278,13 @@ function testClusters(visit: Visit): void {
     await expectText(page, 'Stopped.');
     await page.reload();
     await expectText(page, '2 of 2');
+    await store(page, { restart: 'for (;;);' });
+    await page.reload();
+    const link = await hashOf(page);
+    await press(page, 'Stop');
+    await expectText(page, 'Stopped.');
+    expect(await hashOf(page)).toBe(link);
+    await store(page);
     await press(page, 'Reset');
     await expectText(page, 'no step yet');
   });

@@ -77,7 +77,11 @@ export function TextEditor({ file, text, problem, onChange, onInput }: EditorPro
       history(),
       keymap.of([{ key: 'Enter', run: newlineBelowBullet }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': file, tabindex: '0' }),
-      EditorView.domEventHandlers({ blur: flush }),
+      // The page opens a dropped file. The editor would insert its text.
+      EditorView.domEventHandlers({
+        blur: flush,
+        drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
+      }),
       listener,
     ];
     const editor = new EditorView({

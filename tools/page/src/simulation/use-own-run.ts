@@ -49,10 +49,11 @@ export function useOwnRun(route: ClusterRoute, code: Files): OwnRun {
       const kept = steps.slice(0, position).map((step) => step.move);
       change([...kept, move], typeof request === 'number' || kept.length < request.length);
     },
-    // The move that did not end is taken back, so that a reload does not repeat it.
+    // A single new move that did not end is taken back, so that a reload does not repeat it.
     stop() {
       latest.stop();
-      if (typeof request !== 'number' && request.length > 0) change(request.slice(0, -1), false);
+      if (run !== undefined && typeof request !== 'number' && request.length === position + 1)
+        change(request.slice(0, -1), false);
       setStopped(true);
     },
   };

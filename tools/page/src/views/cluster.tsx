@@ -130,14 +130,14 @@ function ProductionCluster(props: ClusterProps & { run: ClusterRoute; tabs: JSX.
           applyMove={(move) => continueWith({ ...shown, moves: appendMove(shown, shown.moves, move) })}
         />
       ) : (
-        <>
+        <Panel title="Current state">
           {player}
           <LogClusterDiagram
             key={resets}
             scenario={shown}
             setScenario={(next) => continueWith({ ...next, kind: 'log' })}
           />
-        </>
+        </Panel>
       )}
     </>
   );

@@ -74,7 +74,7 @@ function CoursePage({
       />
       {exercise !== undefined && (
         <section class="exercise" aria-label="Exercises">
-          <ExerciseLinks exercises={exercises} current={exercise} />
+          <ExerciseLinks {...{ exercises, positions }} current={exercise} />
           <h2>{exercise.title}</h2>
           {exercise.needsNode ? (
             <p>
@@ -125,7 +125,9 @@ function ChapterLinks({ course, page }: { course: Course; page: string }): JSX.E
 function ExerciseLinks({
   exercises,
   current,
+  positions,
 }: {
+  positions: string;
   exercises: readonly CourseExercise[];
   current: CourseExercise;
 }): JSX.Element {
@@ -134,7 +136,7 @@ function ExerciseLinks({
       {exercises.map((exercise) => (
         <a
           key={exercise.name}
-          href={exerciseRoute(exercise)}
+          href={[exerciseRoute(exercise), positions].filter(Boolean).join('/')}
           aria-current={exercise === current ? 'page' : undefined}
         >
           {exercise.number}

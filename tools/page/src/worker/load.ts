@@ -18,6 +18,13 @@ const noChecks = {
   checkDeadlock: false,
 };
 
+/** The page has no libraries. */
+function withoutFlag(cause: unknown): never {
+  if (!(cause instanceof InputError)) throw cause;
+  const message = cause.message.replace(', or name its directory with --library', '');
+  throw new InputError(cause.code, message, cause.place, { cause });
+}
+
 /** Parses a model and passes it to `compile`. If that fails and no cfg file was opened, the error asks for one. */
 export async function withModel<T>(
   { root, files, own, cfg, onlyProperties }: ModelSource,
@@ -30,7 +37,7 @@ export async function withModel<T>(
   const readOwn: typeof read = async (name) =>
     own?.includes(`${name}.tla`) === false ? undefined : read(name);
   const bundled = { read, cfg: { text: cfg, file: `${root}.cfg` } };
-  const modules = await loadModulesWith(root, readOwn, readOwn, cachedParser(), bundled);
+  const modules = await loadModulesWith(root, readOwn, readOwn, cachedParser(), bundled).catch(withoutFlag);
   try {
     const config = parseConfig(cfg, `${root}.cfg`);
     const checks = onlyProperties && { ...noChecks, properties: onlyProperties };

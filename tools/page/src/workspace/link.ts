@@ -22,7 +22,8 @@ export interface Address {
 /** Follows the root if the link ends with files. Without it, a link that has lost its end would show the bundled ones. */
 const hasFilesMark = '*';
 
-const damaged = 'This link is incomplete or damaged, so it cannot be shown. Copy it again, with its end.';
+export const damaged =
+  'This link is incomplete or damaged, so it cannot be shown. Copy it again, with its end.';
 
 const notInPage = (name: string): string =>
   `This link is for ${name}, which is not in this page. Open its files.`;

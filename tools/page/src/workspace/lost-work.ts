@@ -1,4 +1,5 @@
 // Decides whether going from one place to another drops something that the user has made.
+import type { OpenedFile } from '../types.js';
 import { changedFiles, type Library, originalOf, type Workspace } from './workspace.js';
 
 /** The steps that the user has taken. Their numbers change with the specification, and so does that of the first state. */
@@ -12,12 +13,12 @@ export function dropsSteps(before: Workspace, after: Workspace): boolean {
   return ownSteps(before).some((label, index) => label !== kept[index]);
 }
 
-export function dropsFiles(before: Workspace, after: Workspace, library: Library): boolean {
-  const filesOf = ({ source, entry, traces }: Workspace): readonly string[] => {
+/** The names of the opened or edited files whose text is gone. */
+export function droppedFiles(before: Workspace, after: Workspace, library: Library): readonly string[] {
+  const filesOf = ({ source, entry, traces }: Workspace): readonly OpenedFile[] => {
     const original = originalOf(library, source.root, entry);
-    const files = [...changedFiles(source, original.source), ...(traces === original.traces ? [] : traces)];
-    return files.map(({ text }) => text);
+    return [...changedFiles(source, original.source), ...(traces === original.traces ? [] : traces)];
   };
-  const kept = filesOf(after);
-  return filesOf(before).some((text) => text !== '' && !kept.includes(text));
+  const kept = filesOf(after).map(({ text }) => text);
+  return filesOf(before).flatMap(({ name, text }) => (text === '' || kept.includes(text) ? [] : name));
 }

@@ -34,10 +34,10 @@ export function withFiles(
     [`${spec}.tla`, `${model}.tla`].includes(name),
   );
   const kept = isSameModel || isNamed ? current : { traces: noTraces, expressions: [] };
-  // A new version keeps the run, as an edit does.
-  const { path, from, at } = current;
+  // A new version keeps the run, as an edit does. A search is repeated.
+  const { path, from, at, find } = current;
   return newWorkspace(source, {
-    ...(source.root === current.source.root && recorded.length === 0 && { path, from, at }),
+    ...(source.root === current.source.root && recorded.length === 0 && { path, from, at, find }),
     traces: recorded.length > 0 ? recorded : kept.traces,
     expressions: kept.expressions,
   });

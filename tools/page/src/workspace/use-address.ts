@@ -1,7 +1,8 @@
 import { counted } from '@synod/tla/internal';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { formatRoute, linkTo, parseAddress, workspaceAt } from './link.js';
-import { dropsFiles, dropsSteps } from './lost-work.js';
+import { damaged, formatRoute, linkTo, parseAddress, workspaceAt } from './link.js';
+import { droppedFiles, dropsSteps } from './lost-work.js';
+import { unpack } from './packed.js';
 import { readStored, writeStored } from './tab-storage.js';
 import { entryWorkspace, type Library, type Workspace } from './workspace.js';
 
@@ -69,6 +70,8 @@ function placeAt(hash: string, current: Workspace, library: Library, views: read
   try {
     const address = parseAddress(hash);
     const view = runViews.get(address.view);
+    const token = address.view === 'cluster' ? (address.route[1] ?? '') : '';
+    if (/\D/.test(token) && unpack(token) === undefined) throw new Error(damaged);
     if (view === undefined)
       return views.includes(address.view)
         ? { view: address.view, route: address.route, workspace: current }
@@ -94,13 +97,11 @@ const addressOf = ({ view, route, workspace }: Place, library: Library): string 
 /** @param isEdit whether the change comes from within a view, whose editor can undo changes of text */
 function droppedWork(before: State, after: Place, isEdit: boolean, library: Library): Work | undefined {
   const { workspace } = before;
-  if (
-    dropsSteps(workspace, after.workspace) ||
-    (!isEdit && dropsFiles(workspace, after.workspace, library))
-  ) {
+  const hasLostSteps = dropsSteps(workspace, after.workspace);
+  const files = isEdit ? [] : droppedFiles(workspace, after.workspace, library);
+  if (hasLostSteps || files.length > 0) {
     const steps = counted(workspace.path.length - (workspace.from === undefined ? 1 : 0), 'step');
-    const parts = [workspace.source.root, ...workspace.traces.map(({ name }) => name)];
-    const title = [...parts, ...(workspace.path.length > 0 ? [steps] : [])].join(', ');
+    const title = [...(hasLostSteps ? [`${steps} of ${workspace.source.root}`] : []), ...files].join(', ');
     const view = before.view === 'logs' ? 'logs' : 'specification';
     return { address: linkTo(view, workspace, library), title };
   }
@@ -115,8 +116,9 @@ function droppedWork(before: State, after: Place, isEdit: boolean, library: Libr
 type State = Place & Memory & Pick<Navigation, 'replaced'>;
 
 function movedTo(before: State, after: Place, isEdit: boolean, library: Library): State {
-  const dropped = droppedWork(before, after, isEdit, library);
-  const { view, route, workspace, problem } = after;
+  const { view, workspace, problem } = after;
+  const route = view === 'cluster' && !after.route[0] ? (before.routes[view] ?? ['paxos']) : after.route;
+  const dropped = droppedWork(before, { ...after, route }, isEdit, library);
   const others = before.earlier.filter(({ address }) => address !== dropped?.address);
   return {
     view,

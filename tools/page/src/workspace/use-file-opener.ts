@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { readFiles } from '../components/files.js';
-import { groupFiles, isSchedule, requireEvents } from '../opened-files.js';
+import { groupFiles, isSchedule } from '../opened-files.js';
 import { parseScenario, scenarioRoute } from '../simulation/scenario.js';
 import type { OpenedFile, Problem } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
@@ -34,7 +34,6 @@ export function useFileOpener(
     else if (first !== undefined) {
       const { traces, mapping } = groupFiles(files);
       const workspace = withFiles(current, files, bundled);
-      if (groupFiles(workspace.traces).mapping === undefined) requireEvents(traces);
       const showsTrace =
         traces.length > 0 || mapping !== undefined || (view === 'logs' && workspace.traces.length > 0);
       navigation.open(showsTrace ? 'logs' : 'specification', workspace);
@@ -42,17 +41,28 @@ export function useFileOpener(
     reject(undefined);
     setOpenCount((count) => count + 1);
   };
-  const openTexts = async (files: readonly OpenedFile[]): Promise<void> => {
+  /** Logs that were rejected, in case their mapping comes next. */
+  const waiting = useRef<readonly OpenedFile[]>([]);
+  const openTexts = async (given: readonly OpenedFile[]): Promise<void> => {
     const worker = new WorkerClient();
     try {
-      const { modules, cfgs } = groupFiles(files);
-      if (modules.length + cfgs.length > 0) await worker.call('checkFiles', modules, cfgs);
+      const { mapping, traces } = groupFiles(given);
+      const files = mapping !== undefined && traces.length === 0 ? [...waiting.current, ...given] : given;
+      if (mapping === undefined) waiting.current = traces;
+      if (!files.some(({ text }) => isSchedule(text)))
+        await worker.call(
+          'checkFiles',
+          groupFiles(files),
+          groupFiles(navigation.latest().workspace.traces).mapping,
+        );
+      else if (files.length > 1) throw new Error('Open a schedule by itself.');
       apply(files);
+      waiting.current = [];
     } catch (error) {
       const cause = problemOf(error);
       reject({
         ...cause,
-        message: `${cause.message} (${files.map(({ name }) => name).join(', ')}: not opened)`,
+        message: `${cause.message} (${given.map(({ name }) => name).join(', ')}: not opened)`,
       });
     } finally {
       worker.stop();
@@ -61,6 +71,8 @@ export function useFileOpener(
   // Files are opened in the order in which they came.
   const queue = useRef(Promise.resolve());
   const open = (files: readonly File[]): void => {
+    // Text that is dragged within an editor is no file.
+    if (files.length === 0) return;
     queue.current = queue.current
       .then(() => readFiles(files))
       .then(openTexts, (error: unknown) => reject(toProblem(error)));
