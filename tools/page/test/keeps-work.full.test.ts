@@ -204,6 +204,24 @@ function testTexts(visit: Visit): void {
     );
   });
 
+  it('names no flag for a missing module or a violated invariant', async () => {
+    const page = await visit('');
+    await drop(page, { 'MC.tla': '---- MODULE MC ----\nEXTENDS Consensus\n====' });
+    await expectText(page, 'cannot find module Consensus');
+    expect(await textOf(page)).not.toMatch(/ --[a-z]/);
+    const steps = ['Read', 'Take'].flatMap((action) =>
+      ['ann', 'bob'].map((who) => ({ action, params: [who] })),
+    );
+    const trace = [{ trace: 1, spec: 'Bank' }, ...steps].map((line) => JSON.stringify(line)).join('\n');
+    await drop(page, { ...bank, 'run.ndjson': trace });
+    await expectText(page, 'Solvent');
+    expect(await textOf(page)).not.toMatch(/ --[a-z]/);
+    await drop(page, { 'image.png': '\0\0\0\x01PNG' });
+    await page.waitForSelector('.message .error');
+    await press(page, 'Scenarios');
+    await page.waitForSelector('.message', { hidden: true });
+  });
+
   it('shows the ledgers that a story announces', async () => {
     const page = await visit('#stories/parliament/999');
     await expectText(page, 'The ledger of');
@@ -261,8 +279,7 @@ function testClusters(visit: Visit): void {
   it("keeps a hand-stepped run of the learner's code through a reload, a link and Stop", async () => {
     const page = await visit('#cluster/own');
     await expectText(page, 'You have not written your cluster yet.');
-    const endless = "const { bal } = message;\n  while (acc === 'a2');";
-    await store(page, { restart: solution('restart').replace('const { bal } = message;', endless) });
+    await store(page);
     await page.reload();
     await press(page, 'Propose B');
     await press(page, 'deliver "prepare 1" from p1 to a1');
@@ -273,6 +290,9 @@ function testClusters(visit: Visit): void {
     await press(page, 'Watch your cluster');
     await press(page, 'Undo');
     await expectText(page, '2 of 2');
+    const endless = "const { bal } = message;\n  while (acc === 'a2');";
+    await store(page, { restart: solution('restart').replace('const { bal } = message;', endless) });
+    await page.reload();
     await press(page, 'deliver "prepare 1" from p1 to a2');
     await press(page, 'Stop');
     await expectText(page, 'Stopped.');
@@ -322,6 +342,15 @@ function testCourse(visit: Visit): void {
     await expectText(first, 'Line 3:');
     await replaceAnswer(first, ' ');
     await expectText(first, 'The answer is empty.');
+  });
+
+  it('says why a failed run of the cluster takes no further move', async () => {
+    const page = await visit('#learn');
+    await store(page, { restart: startingText(exerciseNamed('restart')) });
+    await showExercise(page, 'cluster');
+    await press(page, 'Watch this run');
+    await expectText(page, 'The run ends here.');
+    expect(await page.$('.paxos-cluster button:enabled')).toBeNull();
   });
 
   it('takes the tick from an exercise whose earlier answer changes', async () => {

@@ -79,6 +79,7 @@ const wordsOf = (label: string): readonly string[] => label.replace(/^[\w!]*!/, 
 /** Evaluates the conjuncts of a next-state relation, or of an initial predicate. */
 export class StepEvaluator {
   readonly #queries: Queries;
+  readonly #relation: Formula<'call'>['definition'] | undefined;
   readonly #instances: ReturnType<typeof instanceFinder>;
   /** By formula, and by the locals around it. */
   readonly #compiled = new Map<object, Map<string, Query>>();
@@ -86,6 +87,7 @@ export class StepEvaluator {
 
   constructor(relation: Formula, queries: Queries) {
     this.#queries = queries;
+    this.#relation = relation.op === 'call' ? relation.definition : undefined;
     this.#instances = instanceFinder(relation, queries);
   }
 
@@ -207,7 +209,7 @@ export class StepEvaluator {
     const body = this.#bodies.getOrInsertComputed(formula, () =>
       inlineCall(definition, formula.arguments, lowering),
     );
-    const inner = this.#visit(body, { ...scope, isInAction: true });
+    const inner = this.#visit(body, { ...scope, isInAction: definition !== this.#relation });
     // The call of an action such as `Send(m)` says all that its source would.
     if (scope.isInAction === true && inner.parts.length < 2 && inner.bypassed.length === 0)
       return { ...own, cost: inner.cost };
