@@ -47,6 +47,9 @@ function syntaxMarks({ doc }: EditorState, language: Language): DecorationSet {
   return Decoration.set(marks);
 }
 
+/** The page opens a dropped file. The editor would insert its text. */
+const hasFiles = ({ dataTransfer }: DragEvent): boolean => (dataTransfer?.files.length ?? 0) > 0;
+
 /** An editor for one file, which highlights the location of an error. */
 export function TextEditor({ file, text, problem, onChange, onInput }: EditorProps): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
@@ -77,11 +80,7 @@ export function TextEditor({ file, text, problem, onChange, onInput }: EditorPro
       history(),
       keymap.of([{ key: 'Enter', run: newlineBelowBullet }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': file, tabindex: '0' }),
-      // The page opens a dropped file. The editor would insert its text.
-      EditorView.domEventHandlers({
-        blur: flush,
-        drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
-      }),
+      EditorView.domEventHandlers({ blur: flush, drop: hasFiles }),
       listener,
     ];
     const editor = new EditorView({

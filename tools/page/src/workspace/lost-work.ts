@@ -19,6 +19,6 @@ export function droppedFiles(before: Workspace, after: Workspace, library: Libra
     const original = originalOf(library, source.root, entry);
     return [...changedFiles(source, original.source), ...(traces === original.traces ? [] : traces)];
   };
-  const kept = filesOf(after).map(({ text }) => text);
-  return filesOf(before).flatMap(({ name, text }) => (text === '' || kept.includes(text) ? [] : name));
+  const kept = new Set(filesOf(after).map(({ text }) => text));
+  return filesOf(before).flatMap(({ name, text }) => (text === '' || kept.has(text) ? [] : name));
 }
