@@ -146,6 +146,16 @@ function testFiles(visit: Visit): void {
     expect(await buttonTop()).toBe(top);
   });
 
+  it('keeps what was typed just before the back button', async () => {
+    const page = await withThreeSteps(visit);
+    await goToLineEnd(page, 9);
+    await page.keyboard.type(' + 12345');
+    await page.evaluate(() => history.back());
+    await expectText(page, 'Explore the specification');
+    await press(page, 'Specification');
+    await expectText(page, '+ 12345');
+  });
+
   it('has the selected line of any trace in the link', async () => {
     const example = await visit('#logs');
     await click(example, '.run li:nth-child(2) button');

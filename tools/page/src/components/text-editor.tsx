@@ -91,9 +91,12 @@ export function TextEditor({ file, text, problem, onChange, onInput }: EditorPro
     const warn = (event: Event): void => {
       if (timer !== undefined && onInput === undefined) event.preventDefault();
     };
-    addEventListener('beforeunload', warn);
+    const listeners = new AbortController();
+    addEventListener('beforeunload', warn, { signal: listeners.signal });
+    // The back button leaves the editor without a blur.
+    addEventListener('popstate', flush, { signal: listeners.signal });
     return () => {
-      removeEventListener('beforeunload', warn);
+      listeners.abort();
       clearTimeout(timer);
       editor.destroy();
     };
