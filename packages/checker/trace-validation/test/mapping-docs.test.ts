@@ -19,7 +19,8 @@ const blocks = (language: string, source = page): readonly string[] =>
 /** The code spans in the first column of a section's table. */
 const rows = (heading: string): readonly string[] => {
   const section = page.slice(page.indexOf(`\n## ${heading}\n`) + 1).split(/\n## /)[0] ?? '';
-  return Array.from(section.matchAll(/^\| `([$\w]+)` \|/gm), ([, name]) => name ?? '');
+  const cells = Array.from(section.matchAll(/^\| (`[$\w]+`(?:, `[$\w]+`)*) \|/gm), ([, cell = '']) => cell);
+  return cells.flatMap((cell) => cell.replaceAll('`', '').split(', '));
 };
 
 describe('the README of the example logs', () => {
