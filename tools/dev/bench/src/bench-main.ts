@@ -76,7 +76,7 @@ const program = new Command('bench')
     (text) => new RegExp(text),
   )
   .option('--scale <factor>', 'multiply the length of the long traces of validate and raft', parseScale, 1)
-  .option('--release <clone>', 'a built clone of 1.5.0, for lengths and public (default: build one)', (dir) =>
+  .option('--release <clone>', 'a built clone of the last release (default: build one)', (dir) =>
     resolve(dir),
   )
   .option('--public <dir>', 'the clones that hold the specifications of public', (dir) => resolve(dir))

@@ -40,7 +40,7 @@ const consensusSystems = [
 export function selectConsensusModels(models: readonly CorpusModel[]): readonly CorpusModel[] {
   return consensusSystems.map((system) => {
     const name = `${system}/spec/MC`;
-    const model = models.find((candidate) => candidate.name.endsWith(`/${name}`));
+    const model = models.find((candidate) => candidate.name.endsWith(`/case-studies-${name}`));
     if (model === undefined) throw new InputError('corpus', `no clone in that directory has ${name}.cfg`);
     // A deadlock would end the search early.
     const cfg = join(model.dir, model.cfg);

@@ -1,15 +1,13 @@
 // Trace validation against a release: short and failing traces, and public specifications.
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { thousands } from '@synod/tla/internal';
 import type { Event } from '../inputs/event-streams.js';
 import { type Workload, workloads, writeModel, writeTrace } from '../inputs/long-traces.js';
 import { type PublicWorkload, publicWorkloads } from '../inputs/public-traces.js';
 import { logProgress } from '../output/progress.js';
-import type { BenchContext, Benchmark, Goal, Group, Variant } from './row.js';
+import { noSlower, release, releaseClone } from './last-release.js';
+import type { BenchContext, Benchmark, Group, Variant } from './row.js';
 import { synodCommand } from './variants.js';
-
-const release = { name: '1.5.0', commit: 'c1767d978' };
 
 interface Row {
   readonly id: string;
@@ -17,7 +15,8 @@ interface Row {
   readonly events: number;
   /** The options that select the model and its checks. */
   readonly options: readonly string[];
-  readonly goal?: Goal;
+  /** The row with the next longer trace. */
+  readonly longer?: string;
 }
 
 /** For each workload, an event that no state of its traces allows. */
@@ -29,9 +28,6 @@ const faults = {
   store10000: { action: 'Get', params: { k: 1, v: 'never put' } },
   versions: { action: 'Bump', params: { k: 1 }, state: { v: { 1: 0 } } },
 } satisfies Readonly<Record<string, Event>>;
-
-/** The release needs minutes and gigabytes for these. */
-const beyondRelease = /^versions-9000/;
 
 export function lengthBenchmarks(bench: BenchContext): readonly Benchmark[] {
   const rows = Object.entries(faults).flatMap(([name, lastEvent]): readonly Row[] => {
@@ -45,16 +41,9 @@ export function lengthBenchmarks(bench: BenchContext): readonly Benchmark[] {
     const [short, medium, long] = [row(1000), row(9000), row(12_000)];
     return [
       long,
-      { ...medium, goal: { type: 'cpu', max: 0.5, longer: long.id } },
-      { ...short, goal: { type: 'cpu', max: 1.1, longer: medium.id } },
-      ...[medium, short].map(
-        (good): Row => ({
-          ...good,
-          id: `${good.id}-bad`,
-          workload: failing,
-          goal: { type: 'cpu', max: 1.5 },
-        }),
-      ),
+      { ...medium, longer: long.id },
+      { ...short, longer: medium.id },
+      ...[medium, short].map((good): Row => ({ ...good, id: `${good.id}-bad`, workload: failing })),
     ];
   });
   return paired(bench, 'lengths', rows);
@@ -73,26 +62,18 @@ export function publicBenchmarks(bench: BenchContext): readonly Benchmark[] {
     options: ['--spec', join(publicDir, workload.spec), '--cfg', join(publicDir, workload.cfg), ...flags],
   });
   const { etcd, ...others } = publicWorkloads;
-  const goal: Goal = { type: 'cpu', max: 0.33 };
   return paired(bench, 'public', [
     ...Object.entries(others).map(([name, workload]) => row(name, workload, 50_000)),
-    { ...row('etcd', etcd, 12_000), goal },
-    {
-      ...row(
-        'etcd-steps',
-        { ...etcd, description: 'the same, without invariants' },
-        50_000,
-        '--no-invariants',
-      ),
-      goal,
-    },
+    row('etcd', etcd, 12_000),
+    row('etcd-steps', { ...etcd, description: 'the same, without invariants' }, 50_000, '--no-invariants'),
   ]);
 }
 
 function paired(bench: BenchContext, group: Group, rows: readonly Row[]): readonly Benchmark[] {
-  const { root, scratch, releaseDir = buildRelease(root) } = bench;
+  const { root, scratch } = bench;
+  const releaseDir = releaseClone(bench);
   const file = join(scratch, 'paired.ndjson');
-  return rows.map(({ id, workload, events, options, goal }) => {
+  return rows.map(({ id, workload, events, options, longer }) => {
     const conforms = workload.lastEvent === undefined;
     const args = ['validate', file, ...options, '--json'];
     const matched = `"matched": ?${conforms ? events : events - 1}\\b`;
@@ -107,14 +88,9 @@ function paired(bench: BenchContext, group: Group, rows: readonly Row[]): readon
       work: workload.description,
       prepare: () => writeTrace(file, workload, events),
       subject: variant('synod', root),
-      ...(!beyondRelease.test(id) && { baseline: variant(release.name, releaseDir) }),
+      baseline: variant(release.name, releaseDir),
       amount: { unit: 'events', count: events },
-      ...(goal && { goal }),
+      goal: { ...noSlower, ...(longer !== undefined && { longer }) },
     };
   });
-}
-
-function buildRelease(root: string): string {
-  const script = join(root, 'tools/dev/setup/earlier.mjs');
-  return execFileSync(process.execPath, [script, release.commit], { encoding: 'utf8' }).trim();
 }

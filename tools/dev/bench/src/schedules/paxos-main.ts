@@ -1,14 +1,12 @@
-// Counts the schedules that three searches need for each bug of examples/async-paxos. `npm run trials` calls it.
+// Counts the schedules that two searches need for each bug of examples/async-paxos. `npm run trials` calls it.
 import { execFileSync } from 'node:child_process';
-import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { thousands } from '@synod/tla/internal';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { bugNames } from './paxos-example.js';
 import type { Cell } from './paxos-worker.js';
 
-const releaseCommit = '3e499b1e';
-const columns = ['current', '1.1.0', 'fast-check'];
+const columns = ['current', 'fast-check'];
 
 function positive(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('expected a positive integer.');
@@ -25,7 +23,6 @@ const options = new Command()
   .option('--seeds <count>', 'the number of seeds', positive, 10)
   .option('--first-seed <seed>', 'the first of them', positive, 1)
   .option('--max-schedules <count>', 'the limit for each seed', positive, 20_000)
-  .option('--release <dir>', `a built clone of ${releaseCommit} (default: build one)`)
   .parse()
   .opts<{
     column: Cell['column'][];
@@ -33,7 +30,6 @@ const options = new Command()
     seeds: number;
     firstSeed: number;
     maxSchedules: number;
-    release?: string;
   }>();
 
 function runScript(path: string, argument: string): string {
@@ -46,9 +42,6 @@ function runScript(path: string, argument: string): string {
 
 const { maxSchedules } = options;
 const seeds = Array.from({ length: options.seeds }, (_, index) => options.firstSeed + index);
-const release = options.column.includes('1.1.0')
-  ? resolve(options.release ?? runScript('../../../setup/earlier.mjs', releaseCommit))
-  : '';
 
 /** A miss counts as more than the limit, so that a search does not look faster for missing. */
 function summary(found: readonly number[]): string {
@@ -67,7 +60,7 @@ console.log(`| Bug | ${options.column.join(' | ')} |\n|---|${'---|'.repeat(optio
 for (const bug of options.bug) {
   const cells = options.column.map((column) => {
     // Each search replaces the global timers, so it gets its own process.
-    const cell: Cell = { column, bug, seeds, maxSchedules, release };
+    const cell: Cell = { column, bug, seeds, maxSchedules };
     const found = JSON.parse(runScript('paxos-worker.js', JSON.stringify(cell))) as number[];
     const isWrong =
       bug === 'none' ? found.length > 0 : column === 'current' && found.length < 0.9 * seeds.length;

@@ -42,7 +42,11 @@ const paxos = (id: string, before: string, after: string): Bug => ({
   ],
 });
 
-const specula = (id: string): Bug => ({ id, folder: `specula-case-studies/${id}/spec`, module: 'MC' });
+const specula = (id: string, part = 'core'): Bug => ({
+  id,
+  folder: `specula-case-studies/systems/${id}/modules/${part}/runs/case-studies-${id}/spec`,
+  module: 'MC',
+});
 
 export const bugs: readonly Bug[] = [
   raft('raft-vote', 'm.mlastLogTerm > LastTerm(log[i])', 'm.mlastLogIndex >= Len(log[i])'),
@@ -51,7 +55,7 @@ export const bugs: readonly Bug[] = [
   paxos('paxos-promise', "[maxBal EXCEPT ![a] = m.bal]\n      /\\ maxVBal'", "maxBal\n      /\\ maxVBal'"),
   { ...specula('braft'), edits: [['MC.cfg', 'PendingPersistStateInv', '']] },
   { ...specula('dragonboat'), edits: [['MC.cfg', 'PendingConfigChangeConsistency', '']] },
-  { ...specula('cometbft'), cfg: 'MC_ve' },
+  { ...specula('cometbft', 'consensus'), cfg: 'MC_ve' },
   // These bugs are not planted: the models have them, or have a constant that selects them.
   { ...specula('braft'), id: 'real-braft', cfg: 'MC-bug1' },
   { ...specula('substrate'), id: 'real-substrate', module: 'MC_mc4' },
