@@ -1,4 +1,4 @@
-// `npm run mutation -- SEED [COUNT]` measures the gate's tests on a sample of mutants of the last commit. ../README.md has the method.
+// `npm run mutation -- SEED [COUNT [AREA...]]` measures the gate's tests on a sample of mutants of the last commit. ../README.md has the method.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { insertMutants, sampleMutants } from './sample.mjs';
 
 /** The tests that are meant to notice a wrong verdict or write. */
 const testFiles =
-  /^(?:packages\/(?:shared\/checklist|checker\/(?:explorer|trace-validation|conformance|prover)|validate|main|cluster)|tools\/trace|tools\/dev\/setup\/test\/compatibility-).*(?<!\.full|\.trial)\.test\.ts$/;
+  /^(?:packages\/(?:shared\/checklist|checker|monitors|transcribe|validate|main|cluster)|tools\/trace|tools\/dev\/setup\/test\/compatibility-).*(?<!\.full|\.trial)\.test\.ts$/;
 
 /** The time for the tests of one mutant, as measured without it. */
 const budgetMs = 25_000;
@@ -17,9 +17,10 @@ const fileStartMs = 700;
 /** A mutant that keeps its tests running this long has made them hang. */
 const timeoutMs = 120_000;
 
-const [seed, count = 150] = process.argv.slice(2).map(Number);
+const [seed, count = 150] = process.argv.slice(2, 4).map(Number);
+const areas = process.argv.slice(4);
 if (!Number.isInteger(seed) || !Number.isInteger(count))
-  throw new Error('usage: npm run mutation -- SEED [COUNT]');
+  throw new Error('usage: npm run mutation -- SEED [COUNT [AREA...]]');
 
 const clone = mkdtempSync(join(tmpdir(), 'synod-mutation-'));
 const run = (command, ...args) =>
@@ -107,7 +108,7 @@ async function outcomeOf(mutant, covering) {
 
 async function measure() {
   run('git', 'clone', '--quiet', resolve(import.meta.dirname, '../../../..'), '.');
-  const sample = sampleMutants(clone, randomNumbers(seed), count);
+  const sample = sampleMutants(clone, randomNumbers(seed), count, areas);
   insertMutants(clone, sample);
   for (const task of ['build', 'assemble']) run(process.execPath, 'tools/dev/setup/run.cjs', task);
   // Nothing changes from here on, so no run needs to check the build.

@@ -8,11 +8,18 @@ import ts from 'typescript6';
 const areas = {
   checklist: /^packages\/shared\/checklist\/src\/(?!text)/,
   explorer:
-    /^packages\/checker\/explorer\/src\/(?:always-possible|check-model|checks|continue|doubts|left-out|phases|postcondition|search|verdict|liveness\/check)\.ts/,
+    /^packages\/checker\/explorer\/src\/(?:always-possible|check-model|checks|continue|doubts|left-out|phases|postcondition|reduction|search|theorems|verdict|liveness\/check)\.ts/,
+  search:
+    /^packages\/checker\/compiler\/src\/(?:checklist\/.*|search\/(?:chunk-expander|round|rounds)|vacuity\/(?:claims|state-predicates))\.ts/,
+  formulas: /^packages\/checker\/formula-comparison\/src\/(?:compare\.ts|obligations\/|formula\/)/,
+  programs:
+    /^packages\/checker\/(?:model-testing\/src\/(?:safety|drive\/(?:run|hidden-variables))|tlc-comparison\/src\/(?:checklist|sides\/cfg-violations|transcription\/(?:check|formulas)))\.ts/,
+  histories:
+    /^packages\/checker\/linearizable\/src\/(?:conclude|examine|search\/(?:linearize|unknown-pool|value-flow))\.ts/,
   'trace-validation':
-    /^packages\/checker\/trace-validation\/src\/(?:report\/(?:conclude-trace|doubts|losses)|run\/(?:check-trace|report-run|validate)|safety\/.*|partition\/summary)\.ts/,
+    /^packages\/checker\/trace-validation\/src\/(?:causal\/(?:overlaps|races)|search\/hidden-steps|read\/possible-runs|report\/(?:conclude-trace|doubts|losses)|run\/(?:check-trace|report-run|validate)|safety\/.*|partition\/summary)\.ts/,
   validate:
-    /^packages\/validate\/src\/(?:conclude\/.*|validate-traces|paxos\/(?:check-run|matcher|merge|passes|rejection|unchecked))\.ts/,
+    /^packages\/(?:validate\/src\/(?:conclude\/.*|validate-traces|paxos\/(?:below-vote|check-run|matcher|merge|passes|rejection|unchecked))|monitors\/src\/observed\/raft\/voters)\.ts/,
   prover:
     /^packages\/checker\/prover\/src\/(?:checklist|theorem|proof\/(?:claim|discharge|formula-obligations|lemmas|obligation|safety-obligations|transition-system))\.ts/,
   roles: /^packages\/cluster\/roles\/src\//,
@@ -76,17 +83,22 @@ function mutantsIn(root, file) {
   return mutants;
 }
 
-/** @param random returns numbers in [0, 1) */
-export function sampleMutants(root, random, count) {
+/**
+ * @param random returns numbers in [0, 1)
+ * @param names of the areas, or none for all
+ */
+export function sampleMutants(root, random, count, names) {
+  const unknown = names.find((name) => !Object.hasOwn(areas, name));
+  if (unknown !== undefined) throw new Error(`${unknown} is none of ${Object.keys(areas).join(', ')}`);
   const sources = execFileSync('git', ['ls-files', 'packages'], {
     cwd: root,
     encoding: 'utf8',
   })
     .split('\n')
     .filter((file) => /(?<!\.test)\.ts$/.test(file));
-  const pools = Object.entries(areas).map(([area, pattern]) => ({
+  const pools = (names.length > 0 ? names : Object.keys(areas)).map((area) => ({
     area,
-    pool: sources.filter((file) => pattern.test(file)).flatMap((file) => mutantsIn(root, file)),
+    pool: sources.filter((file) => areas[area].test(file)).flatMap((file) => mutantsIn(root, file)),
   }));
   const sample = [];
   while (sample.length < count) {
