@@ -45,7 +45,6 @@ const callers: Record<string, Callers> = {
   },
 };
 
-/** 1.1.0 finds them all. */
 export const releasedRaces = Object.entries(callers).flatMap(([name, call]) =>
   Object.entries(gaps).map(([between, gap]) => ({
     name: `${name}, across a ${between}`,

@@ -126,7 +126,7 @@ it.each([
       }
     };
   expect(await outcome(assertSchedules('Limiter', lock(false)))).toMatch(/^diverges: .*microtasks? later/s);
-  // 1.1.0 needed 330 schedules for the timer.
+  // Without the overlaps, which do not count against the limit, the timer needs 330 schedules.
   expect((await assertSchedules('Limiter', lock(true), { maxSchedules: 330 })).schedules).toBeGreaterThan(
     330,
   );

@@ -69,7 +69,7 @@ it('types the parameters in the object literal of a factory', () => {
 it('lets any ServiceMember stand for the result of replicate, which can still confirm its state', () => {
   type Member = ServiceMember<number, number, void, number>;
   type Started = Awaited<ReturnType<typeof replicate<number, number, void, number>>>;
-  // A mock written for 1.2.0 lacks the method, or uses its name for something else.
+  // A mock may lack the method, or use its name for something else.
   expectTypeOf<Omit<Member, 'confirmState'>>().toExtend<Member>();
   expectTypeOf<Member>().toExtend<Started>();
   expectTypeOf<Member & { confirmState: boolean }>().toExtend<Started>();

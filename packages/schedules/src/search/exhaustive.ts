@@ -21,7 +21,7 @@ export async function searchExhaustively(
   let mayPollForever = rules.boundsPolls !== true;
   let pollsForever = false;
   for await (const run of allSchedules(rules, search.execute, () => search.isStopped)) {
-    // A scenario that fitted the limit in 1.1.0, which had no such overlaps, must still fit.
+    // Overlaps with a timer multiply the schedules of a small scenario, so they do not count against the limit.
     if (!run.hasTimerOverlap && ++counted > limit) {
       search.undecided ??= {
         reason: `there are more than ${thousands(limit)}. Use a smaller scenario, raise "maxSchedules", or set "seed" or "budgetMs" for a random search`,

@@ -35,7 +35,7 @@ export async function runSearch(
 ): Promise<SearchResult> {
   const { replay, budgetMs, seed = budgetMs === undefined ? undefined : 1, maxLatenessMs = 0 } = options;
   const plan = replay === undefined ? undefined : replayPlan(replay);
-  // A module may bound its ticks, relying on the `maxRepeats` that `seed` had in 1.1.0.
+  // A module may bound its ticks, so without a time budget a timer repeats only a few times.
   const hasFewRepeats = validator instanceof ModelValidator && budgetMs === undefined;
   const rules = plan?.rules ?? { isRandom: seed !== undefined, hasFewRepeats };
   const bounds = boundsOf(options, rules);
