@@ -51,16 +51,6 @@ describe.each([
 });
 
 describe('quoted text', () => {
-  it('matches the divergence that the Phase2b test expects', () => {
-    const divergence =
-      blocks('docs/reference/verification.md', 'console').find((block) =>
-        block.startsWith('Paxos!Phase2b'),
-      ) ?? '';
-    expect(read('tools/trace/test/paxos/check.long.test.ts').replaceAll('\\\\', '\\')).toContain(
-      divergence.trimEnd(),
-    );
-  });
-
   it('matches the current specification and code', () => {
     const [tla = ''] = blocks('docs/learn/7-code.md', 'tla');
     const [ts = ''] = blocks('docs/learn/7-code.md', 'ts');

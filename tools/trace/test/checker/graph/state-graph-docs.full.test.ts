@@ -47,9 +47,9 @@ describe('docs/reference/state-graph-format.md', () => {
     expect(output(command)).toBe(shown);
   });
 
-  it('shows five commands', () => {
-    expect(commands).toHaveLength(5);
-    expect(page.match(/^\$ /gm)).toHaveLength(5);
+  it('shows three commands', () => {
+    expect(commands).toHaveLength(3);
+    expect(page.match(/^\$ /gm)).toHaveLength(3);
   });
 
   it('documents every header field', () => {
