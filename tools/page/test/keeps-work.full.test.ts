@@ -4,15 +4,10 @@
 import { startingText } from '@synod/course/internal';
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { random } from '../../../packages/checker/tla/fuzz/random.js';
-import { scenarioOf } from '../src/simulation/scenario.js';
-import { libraryOf } from '../src/workspace/library.js';
-import { parseAddress, workspaceAt } from '../src/workspace/link.js';
-import { entryWorkspace } from '../src/workspace/workspace.js';
 import { bank, bankTrace } from './bank.js';
 import { browsers, drop, expectText, goToLineEnd, launch, open, press, writeReport } from './browsers.js';
 import { exerciseNamed, replaceAnswer, showExercise, solution } from './course.js';
-import { bundled } from './models.js';
+import { useAtRandom } from './random-use.js';
 
 type Visit = (hash: string, path?: string, width?: number) => Promise<Page>;
 
@@ -65,7 +60,11 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('in $name', (in
   testTexts(visit);
   testClusters(visit);
   testCourse(visit);
-  testRandomUse(visit);
+  testTables(visit);
+  it('loses no step, edit or answer in a random sequence of clicks, keys, reloads, back steps and drops', async () => {
+    const made = await useAtRandom(await visit('#stories'), 168);
+    expect(Math.min(made.steps, made.edits, made.answers)).toBeGreaterThan(2);
+  });
 });
 
 function testFiles(visit: Visit): void {
@@ -239,6 +238,51 @@ function testTexts(visit: Visit): void {
   });
 }
 
+/** The words of the tables that a line break splits. Code may break anywhere. */
+const brokenWords = (page: Page) =>
+  page.$$eval('main :is(td, th)', (cells) =>
+    cells.flatMap((cell) => {
+      const walker = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT);
+      const broken: string[] = [];
+      for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+        if (node.parentElement?.closest('.chapter code')) continue;
+        for (const { 0: word, index } of String(node.textContent).matchAll(/[\w.]+/g)) {
+          const range = new Range();
+          range.setStart(node, index);
+          range.setEnd(node, index + word.length);
+          if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) broken.push(word);
+        }
+      }
+      return broken;
+    }),
+  );
+
+function testTables(visit: Visit): void {
+  it('does not round a small coverage down to nothing', async () => {
+    const files = {
+      'M.tla':
+        "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == n' = (n + 1) % 2000\n====",
+      'M.cfg': 'INIT Init NEXT Next',
+      'run.ndjson': '{"trace":1,"spec":"M"}\n{"action":"Next"}\n',
+    };
+    const page = await visit('', writeReport('coverage run.ndjson --spec M.tla --html', files));
+    await expectText(page, '<0.1% of the transitions');
+  });
+
+  it.each([1280, 375])("breaks no file name in a report's table, %i pixels wide", async (width) => {
+    const files = { ...bank, 'overdrawn.ndjson': bankTrace['bad.ndjson'] };
+    const page = await visit('', writeReport('check . --html', files), width);
+    await expectText(page, 'overdrawn.ndjson');
+    expect(await brokenWords(page)).toEqual([]);
+  });
+
+  it("breaks no word in a chapter's table on a phone", async () => {
+    const page = await visit('#learn/10-log', undefined, 375);
+    await expectText(page, 'An acceptor keeps');
+    expect(await brokenWords(page)).toEqual([]);
+  });
+}
+
 function testClusters(visit: Visit): void {
   it('only shows a selected step of a cluster, and keeps the run of each tab', async () => {
     const page = await visit('#cluster');
@@ -393,71 +437,5 @@ function testCourse(visit: Visit): void {
     expect(await page.$eval('.grade', (grade) => grade.getBoundingClientRect().bottom)).toBeLessThanOrEqual(
       800,
     );
-  });
-}
-
-const library = libraryOf({}, bundled);
-
-/** What the user has made in the place that an address names: files, and then steps. */
-function workAt(hash: string): readonly string[] {
-  const address = parseAddress(hash);
-  if (address.view === 'cluster') {
-    const [kind = '', token] = address.route;
-    return token ? [kind, ...scenarioOf(token).moves.map((move) => JSON.stringify(move))] : [];
-  }
-  const { source, path } = workspaceAt(address, entryWorkspace(library, -1), library);
-  const steps = path.slice(1);
-  return steps.length === 0 && source.own === undefined
-    ? []
-    : [source.files[`${source.root}.tla`] ?? '', ...steps];
-}
-
-function testRandomUse(visit: Visit): void {
-  it('loses no step and no file in a random sequence of clicks, reloads, back steps and drops', async () => {
-    const rng = random(168, 0);
-    const page = await visit('#stories');
-    for (const view of ['Learn', 'Cluster', 'Specification']) await press(page, view);
-    const settle = () =>
-      until(page, () => {
-        const isListed =
-          !location.hash.startsWith('#specification') || document.querySelector('.steps-to-take');
-        return isListed && document.querySelector('main *') && !document.querySelector('.busy');
-      });
-    const clickAny = (selector: string) =>
-      page.$$eval(
-        selector,
-        (all, n) => (all[n % all.length] as HTMLElement | undefined)?.click(),
-        rng.below(99),
-      );
-    const step = () => clickAny('.steps-to-take button, .token button:enabled, .proposers .btn:enabled');
-    const actions = [
-      ...Array.from({ length: 5 }, () => step),
-      () => clickAny('.run li button'),
-      () => clickAny('.views a:is([href^="#cluster"], [href^="#specification"], [href^="#stories"])'),
-      () => clickAny('.message a, .earlier-work a'),
-      () => page.reload(),
-      () => page.evaluate(() => location.hash.startsWith('#stories') || history.back()),
-      () => drop(page, { 'notes.txt': 'notes' }),
-      async () => {
-        const version = `\\* version ${rng.below(1e6)}`;
-        await drop(page, {
-          ...bank,
-          'Bank.tla': bank['Bank.tla'].replace('Solvent ==', `${version}\nSolvent ==`),
-        });
-        await expectText(page, version);
-      },
-    ];
-    const made: (readonly string[])[] = [];
-    for (let count = 0; count < 80; count++) {
-      await settle();
-      await rng.pick(actions)();
-      await settle();
-      const links = await page.$$eval('.views a, .earlier-work a', (all) => all.map(({ hash }) => hash));
-      const reachable = links.filter((hash) => /^#(cluster|specification)/.test(hash)).map(workAt);
-      made.push(...reachable);
-      const lost = made.find((work) => !reachable.some((kept) => work.every((part, i) => part === kept[i])));
-      expect(lost, `after action ${count}`).toBeUndefined();
-    }
-    expect(Math.max(...made.map(({ length }) => length))).toBeGreaterThan(3);
   });
 }
