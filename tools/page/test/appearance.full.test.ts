@@ -70,6 +70,12 @@ const screens: readonly Screen[] = [
   { name: 'kit', files: { 'no-quorum.ndjson': noQuorum }, text: 'violates ChosenByQuorum' },
   { name: 'lasso', files: models.liveness, command: 'check M.tla --html', text: 'Disabled steps' },
   { name: 'folder', files: { ...bank, ...bankTrace }, command: 'check . --html', text: 'synod check:' },
+  {
+    name: 'coverage',
+    files: { ...bank, 'run.ndjson': bankTrace['bad.ndjson'].split('\n', 3).join('\n') },
+    command: 'coverage run.ndjson --spec Bank.tla --html',
+    text: 'Step through',
+  },
   { name: 'bad-link', hash: '#specification/Bank', text: 'not in this page' },
 ];
 

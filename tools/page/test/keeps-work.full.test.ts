@@ -274,12 +274,18 @@ function testTables(visit: Visit): void {
     const page = await visit('', writeReport('check . --html', files), width);
     await expectText(page, 'overdrawn.ndjson');
     expect(await brokenWords(page)).toEqual([]);
+    await page.$$eval('td:first-child', (cells) => {
+      for (const { style } of cells) Object.assign(style, { minWidth: '14ch', width: '14ch' });
+    });
+    expect(await brokenWords(page)).not.toEqual([]);
   });
 
   it("breaks no word in a chapter's table on a phone", async () => {
     const page = await visit('#learn/10-log', undefined, 375);
     await expectText(page, 'An acceptor keeps');
     expect(await brokenWords(page)).toEqual([]);
+    await page.$eval('.chapter table', ({ style }) => style.setProperty('overflow-wrap', 'anywhere'));
+    expect(await brokenWords(page)).not.toEqual([]);
   });
 }
 
