@@ -17,7 +17,7 @@ export interface ModelEntry {
   readonly committed: boolean;
   /** Whether the model is explore-only: it is too large for a TLC export or a certificate (checksums of TLC's state graph). */
   readonly explored: boolean;
-  /** Whether `synod check` skips the model unless it is requested by name, because its module is not one of the Paxos modules transcribed to TypeScript. */
+  /** Whether `synod conform` skips the model unless it is requested by name, because its module is not one of the Paxos modules transcribed to TypeScript. */
   readonly byName: boolean;
   /** Whether `npm run conform` checks the model by default. */
   readonly quick?: boolean;

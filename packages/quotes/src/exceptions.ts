@@ -40,7 +40,7 @@ export const exceptions: readonly Exception[] = [
   {
     type: 'none',
     definitions: ['Consensus!Invariance', 'Voting!Invariance', 'Paxos!Invariance', 'MultiPaxos!Invariance'],
-    reason: 'a temporal theorem; TLC checks Inv, and `synod check` evaluates it in every state',
+    reason: 'a temporal theorem; TLC checks Inv, and `synod conform` evaluates it in every state',
   },
   {
     type: 'none',
@@ -57,7 +57,7 @@ export const exceptions: readonly Exception[] = [
       'MultiPaxos!Implementation',
     ],
     reason:
-      'a temporal theorem; TLC checks it, and `synod check` maps every transition to the abstract specification',
+      'a temporal theorem; TLC checks it, and `synod conform` maps every transition to the abstract specification',
   },
   {
     type: 'none',
@@ -86,7 +86,7 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!VotingInEachSlot',
     ],
     reason:
-      'an action property; TLC checks it, and `synod check` maps every transition to Voting through `V`, for each slot',
+      'an action property; TLC checks it, and `synod conform` maps every transition to Voting through `V`, for each slot',
   },
   {
     type: 'none',

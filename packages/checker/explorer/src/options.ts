@@ -38,7 +38,6 @@ export interface CheckModelOptions extends RemarkOptions, SpecificationOptions {
   /**
    * The number of threads, including the calling one; at most 64 are used. The verdict, counts and counterexample do not depend on it.
    * By default, the search starts with one thread, and switches to one per processor if it turns out to be long.
-   * The other threads are idle while the search replays learned deltas, which it does only if that is faster.
    */
   readonly workers?: number | undefined;
   /**

@@ -10,7 +10,7 @@ import type { CompiledResult, EvaluatedChecks, InstanceCheck } from './sides/res
 import type { TlcExport } from './sides/tlc-export.js';
 import { deadlockFreedom } from './violation-names.js';
 
-/** The policy of `synod check`, `checkTranscription` and `toTranscribe`. */
+/** The policy of `synod conform`, `checkTranscription` and `toTranscribe`. */
 export const checkPolicy: Policy = {
   constants: 'apply',
   specification: 'apply',

@@ -15,7 +15,7 @@ export interface ExplainedDivergence {
 /** For each side of a comparison, its name in sentences and its label in listings. */
 export type SideNames = { readonly [side in Side]: readonly [name: string, label: string] };
 
-/** The names that `synod check` uses for the compared state graphs. */
+/** The names that `synod conform` uses for the compared state graphs. */
 const defaultNames: SideNames = {
   expected: ['TLC', 'TLC:       '],
   compiled: ['the compiled specification', 'compiled:  '],

@@ -120,7 +120,7 @@ export function differenceLines(
 ): readonly string[] {
   const [first, ...rest] = differences;
   if (first === undefined) return [`${name} in TypeScript does not conform to ${file}`];
-  // A three-way comparison uses the same side names as `synod check`.
+  // A three-way comparison uses the same side names as `synod conform`.
   const twoSideNames = compared?.sides.length === 3 ? undefined : names;
   const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined => {
     if (divergence.type === 'step' && divergence.isInTable === true) return tableNames;

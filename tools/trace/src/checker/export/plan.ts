@@ -24,7 +24,7 @@ export async function planExport(project: Project, entry: ModelEntry): Promise<E
   const file = (extension: string): string => join(dir, `${entry.name}.${extension}`);
   if (isTranscribed(entry)) {
     const plan = planTranscribedExport(project, await openModel(project, entry));
-    // The module of an earlier release may lack operators of the transcription. `synod check` lists them as not compared.
+    // The module of an earlier release may lack operators of the transcription. `synod conform` lists them as not compared.
     const { lowered } = await openEngine({ spec: file('tla'), cfg: file('cfg') });
     return { ...plan, operators: plan.operators.filter(({ name }) => definesOperator(lowered, name)) };
   }
