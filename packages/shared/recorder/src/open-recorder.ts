@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { namesOf } from '@synod/options';
 import { encodeLine } from '@synod/options/internal';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
+import { flushedAtExit } from './flush-at-exit.js';
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { recorder, type SlowFlush } from './recorder.js';
 import { type ResumedTrace, traceResumer } from './resume-trace.js';
@@ -40,13 +41,14 @@ export interface OpenedRecorder {
 const chunkBytes = 1024 * 1024;
 
 /**
- * Records the trace of a process in a file, and resumes it if the file exists.
+ * Records the trace of a process in a file, and resumes it if the file exists. The recorder also flushes when the process exits.
  *
  * @throws RecorderError if the file has a corrupt complete line, belongs to another process, has a different header
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
-  return openRecorderWith(undefined, path, options);
+  const opened = openRecorderWith(undefined, path, options);
+  return { ...opened, recorder: flushedAtExit(path, opened.recorder) };
 }
 
 /** @param open opens the file for appending, at the first write. It thus chooses the permissions of a new file */

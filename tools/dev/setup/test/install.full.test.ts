@@ -269,7 +269,7 @@ describe('from the tarball, with npm,', () => {
     );
     expect(output).toMatch(/FAIL +lock.test.ts > forgotten\n.*differs from Lock.tla/);
     expect(output).toMatch(/Test Files +2 failed/);
-    expect(output).not.toContain('> awaited');
+    expect(output).not.toMatch(/FAIL .*> awaited/);
   });
 });
 

@@ -93,7 +93,7 @@ function copyJson(observed: unknown): unknown {
 }
 
 function invalidObservation(problem: string): InputError {
-  const message = `${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/reference/model-based-testing.md).`;
+  const message = `${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/reference/events-and-values.md).`;
   return new InputError('observe', message);
 }
 

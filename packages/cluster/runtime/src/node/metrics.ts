@@ -36,7 +36,7 @@ export interface Prometheus {
   readonly contentType: string;
 }
 
-/** Collects the metrics of a node with @prometheus-io/client. docs/internals/single-decree-cluster.md lists them. */
+/** Collects the metrics of a node with @prometheus-io/client. This package's README lists them. */
 export async function prometheus(node: string): Promise<Prometheus> {
   const { Counter, Gauge, Histogram, Registry } = await import('@prometheus-io/client');
   const registry = new Registry();

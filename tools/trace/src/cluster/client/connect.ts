@@ -46,7 +46,7 @@ export function withMembers<T>(
       if (addresses !== defaultAddresses || !isUserError(error) || error.code !== 'cannot-connect')
         throw error;
       const message =
-        'no store is running on this machine. Start one with "synod serve --dev", or specify its address with --endpoints.';
+        'no store answers at the default addresses. Name yours with --config or --endpoints, or start one with "synod serve --dev".';
       throw new InputError(error.code, message, undefined, { cause: error });
     }
   });
