@@ -64,7 +64,7 @@ export async function check(
   model: LoadedModel,
   file: string,
 ): Promise<Exclude<CheckResult, { verdict: 'inconclusive' }>> {
-  const { result } = await checkLoadedModel({
+  const { result, conclusion } = await checkLoadedModel({
     source: model,
     // The graders show that an answer is too weak by checking faulty models, and some of those have false theorems.
     options: {
@@ -78,6 +78,8 @@ export async function check(
   });
   if (result.verdict !== 'inconclusive') return result;
   if (result.reason === 'no-initial-state') throw new Rejection('No state satisfies the initial predicate.');
+  if (conclusion.unchecked.some(({ waiver }) => waiver === 'no-steps'))
+    throw new Rejection('Your answer allows no step from an initial state. One of its guards is too strong.');
   if (result.error === undefined) throw new Rejection(result.message, { verdict: 'inconclusive' });
   const { message, line } = describeError(result.error, file);
   const trace = result.errorTrace;

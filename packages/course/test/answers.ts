@@ -233,6 +233,7 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [tla(t`Next == \E v \in Value : chosen' = {v}`), tooMany],
       [tla(t`Next == chosen = {} /\ chosen' = {CHOOSE v \in Value : TRUE}`), tooFew],
       [tla('Next == UNCHANGED chosen'), tooFew],
+      [tla(t`Next == chosen # {} /\ \E v \in Value : chosen' = {v}`), /allows no step/],
     ],
   },
   'consensus-generator': {
