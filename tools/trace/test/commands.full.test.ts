@@ -71,6 +71,7 @@ describe('smoke test of each command', () => {
     const testedSeparately = [
       'check',
       'conform',
+      'transcribe',
       'cluster',
       'ledger',
       'node',

@@ -2,8 +2,10 @@
 import type { StateSpace } from '@synod/state-space/internal';
 import type { RunValidation, SearchContext } from '../run/validate.js';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
-import type { HiddenStep } from '../search/matcher.js';
+import type { Matcher } from '../search/matcher.js';
 import type { Cut, Walk } from '../search/search.js';
+
+type HiddenStep = ReturnType<Matcher['neededSteps']>[number];
 
 /** The step of an event, or a hidden step before it. */
 export interface MatchedStep {

@@ -21,11 +21,7 @@ const cachedDeadlineCheckInterval = 4096;
 /** A report speaks of all states that hidden steps reach, unless they are more than this. */
 const maxExplainedStates = 1000;
 
-export interface HiddenStep {
-  readonly from: number;
-  readonly query: StepQuery;
-  readonly to: number;
-}
+type HiddenStep = { readonly from: number; readonly query: StepQuery; readonly to: number };
 
 /**
  * Computes an event's successor states in a state space, allowing for hidden steps (steps that the trace does not
