@@ -213,6 +213,8 @@ test('a member that stops just before a switch gets nothing as 1.4.0, and catche
   await untilAnnounced(cluster);
   const client = await cluster.connect();
   await dropPrevious.prepare(client);
+  // 1.4.0 would refuse the directory of a member that has not taken the snapshot after the previous switch yet.
+  await until(() => expectFormat(cluster, { format: 4, oldestRelease: '1.0.0' }));
   const { leader = '' } = await client.status();
   const stopped = three.find((id) => id !== leader) ?? '';
   await cluster.processes.get(stopped)?.stop();
