@@ -107,7 +107,7 @@ function ActionCoverageView({ coverage }: Pick<CoverageProps, 'coverage'>): JSX.
 function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Element {
   return (
     <Panel title="Coverage by trace" aside="new: transitions that no earlier trace definitely covered">
-      <div class="scroll">
+      <div class="scroll" tabIndex={0}>
         <table>
           <thead>
             <tr>
