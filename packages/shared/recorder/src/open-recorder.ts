@@ -2,8 +2,8 @@ import { accessSync, closeSync, constants, openSync, readSync, truncateSync } fr
 import { dirname } from 'node:path';
 import { namesOf } from '@synod/options';
 import { encodeLine } from '@synod/options/internal';
+import { autoFlushed } from './auto-flush.js';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
-import { flushedAtExit } from './flush-at-exit.js';
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { recorder, type SlowFlush } from './recorder.js';
 import { type ResumedTrace, traceResumer } from './resume-trace.js';
@@ -41,14 +41,15 @@ export interface OpenedRecorder {
 const chunkBytes = 1024 * 1024;
 
 /**
- * Records the trace of a process in a file, and resumes it if the file exists. The recorder also flushes when the process exits.
+ * Records the trace of a process in a file, and resumes it if the file exists. The recorder also flushes before the event loop
+ * goes on, and before the process exits.
  *
  * @throws RecorderError if the file has a corrupt complete line, belongs to another process, has a different header
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
   const opened = openRecorderWith(undefined, path, options);
-  return { ...opened, recorder: flushedAtExit(path, opened.recorder) };
+  return { ...opened, recorder: autoFlushed(path, opened.recorder) };
 }
 
 /** @param open opens the file for appending, at the first write. It thus chooses the permissions of a new file */

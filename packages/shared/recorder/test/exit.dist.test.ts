@@ -29,6 +29,7 @@ test.each([
   ['throw new Error();', 1],
   ['await Promise.reject(new Error());', 1],
   ["open('q.ndjson').close();", 0],
+  ["setImmediate(() => process.kill(process.pid, 'SIGKILL'));", null],
 ])('a program that ends with "%s" loses no event', (ending, status) => {
   expect(run(ending)).toMatchObject({ status, actions: ['First', 'Last'] });
 });
@@ -37,15 +38,16 @@ test('a simulated crash still loses the events that were not flushed', () => {
   expect(run("open('./p.ndjson').record({ action: 'Restart' });").actions).toEqual(['First', 'Restart']);
 });
 
-test('a trace that cannot be written is reported, and the others are still flushed', () => {
+test.each(['', 'process.exit(0);'])('a trace that cannot be written fails the program, and the others are still flushed: %s', (exit) => {
   const ending = `
     recorder.close();
     mkdirSync('gone');
     open('gone/q.ndjson').record({ action: 'Lost' });
     rmSync('gone', { recursive: true });
-    open('p.ndjson').record({ action: 'Restart' });`;
+    open('p.ndjson').record({ action: 'Restart' });
+    ${exit}`;
   expect(run(ending)).toEqual({
-    status: 0,
+    status: 1,
     stderr: expect.stringContaining('q.ndjson'),
     actions: ['First', 'Last', 'Restart'],
   });
