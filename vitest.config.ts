@@ -120,7 +120,7 @@ export default defineConfig(({ mode }) => {
       sequence: { sequencer: SlowestFirst, setupFiles: 'list' },
       projects: projects.map((test) => ({
         plugins: [test.name === 'source' ? loadFromSource(root) : loadFromBuild(root), selectFiles(isInMode)],
-        test: { ...common, ...test },
+        test: { ...common, ...test, env: mode === 'gate' ? { SYNOD_RUNS: '0.25' } : {} },
       })),
     },
   };

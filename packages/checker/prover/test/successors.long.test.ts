@@ -106,7 +106,7 @@ test.for(instances)(
         ),
       ),
     ).toEqual(keysOf(explicitSuccessors(engine, undefined)));
-    for (const state of sampleStates(engine, runs(8), await createPicker())) {
+    for (const state of sampleStates(engine, runs(8, 8), await createPicker())) {
       const model = modelFor(state);
       expect(keysOf(encodedSuccessors(system.next.paths, 'next', model)), key(state)).toEqual(
         keysOf(explicitSuccessors(engine, state)),

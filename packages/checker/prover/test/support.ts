@@ -56,8 +56,9 @@ export async function sourceOf(files: Files): Promise<Source> {
   return { modules, root, theory: lowerTheory(modules, root) };
 }
 
-/** Scales the number of runs of a randomized test by SYNOD_RUNS. */
-export const runs = (count: number): number => Math.ceil(count * Number(process.env['SYNOD_RUNS'] ?? 1));
+/** Scales the number of runs of a randomized test by SYNOD_RUNS, but not below `least`. */
+export const runs = (count: number, least = 1): number =>
+  Math.max(least, Math.ceil(count * Number(process.env['SYNOD_RUNS'] ?? 1)));
 
 export type Pick = <Item>(items: readonly Item[]) => Item;
 

@@ -8,9 +8,13 @@ export interface Random {
 /** SYNOD_SEED changes the test inputs (see `tools/dev/setup/vitest/seed.mjs`). Without it they are the same in every run. */
 const seedOffset = (Number(process.env['SYNOD_SEED'] ?? 1) || 1) - 1;
 
-/** Scales the iteration count of a randomized test by SYNOD_RUNS. */
-export function runs(defaultRuns: number): number {
-  return defaultRuns * Number(process.env['SYNOD_RUNS'] ?? 1);
+/**
+ * Scales the iteration count of a randomized test by SYNOD_RUNS.
+ *
+ * @param least the runs that reach every case that the test requires
+ */
+export function runs(defaultRuns: number, least = 1): number {
+  return Math.max(least, Math.ceil(defaultRuns * Number(process.env['SYNOD_RUNS'] ?? 1)));
 }
 
 /** Creates the generator (mulberry32) for one run of one seed. */

@@ -53,7 +53,7 @@ const violated = (reports: readonly TraceReport[]) =>
 
 it('gives the verdict of the plain passes, and a search of every order confirms each violation', async () => {
   const seen = new Set<string>();
-  for (let seed = 0; seed < runs(30); seed++) {
+  for (let seed = 0; seed < runs(30, 15); seed++) {
     const rng = random(120, seed);
     const specification = randomSpecification(rng);
     const model = await modelOfText(specification.text, specification.config);

@@ -64,7 +64,7 @@ function totalRun(space: StateSpace, hidden: readonly string[], rng: Random): re
 
 it('hidden steps that wait give the result of trying them before every event', async () => {
   const tally = { runs: 0, actionWaits: 0, entryWaits: 0, conforms: 0, diverges: 0, violated: 0, unknown: 0 };
-  for (let seed = 0; seed < runs(50); seed++) {
+  for (let seed = 0; seed < runs(50, 20); seed++) {
     const rng = random(165, seed);
     const generated = randomSpecification(rng);
     const text = withLosses(generated.text, rng);

@@ -62,7 +62,7 @@ function temporal(rng: Random, depth: number): string {
 
 it('a property for each key fails where its written-out conjunction does', async () => {
   const ends = new Set<string>();
-  for (let seed = 0; seed < runs(20); seed++) {
+  for (let seed = 0; seed < runs(20, 20); seed++) {
     const rng = random(106, seed);
     const body = temporal(rng, 2);
     const writtenOut = ['a', 'b', 'c'].map((k) => `(${body.replaceAll('[k]', `["${k}"]`)})`).join(' /\\ ');

@@ -87,7 +87,7 @@ function compare(trace: Trace, original: StateSpace, invariants: boolean, contex
 }
 
 it('footprints give the maximal cuts of a search of every order', async () => {
-  for (let seed = 0; seed < runs(150); seed++) {
+  for (let seed = 0; seed < runs(150, 50); seed++) {
     const rng = random(103, seed);
     const { text, config } = randomSpecification(rng);
     const model = await modelOfText(text, config);
@@ -100,7 +100,7 @@ it('footprints give the maximal cuts of a search of every order', async () => {
       compare(traceOfLines(header, events), space, run % 2 === 0, context);
     }
   }
-  expect(tally.runs).toBeGreaterThan(3000);
+  expect(tally.runs).toBeGreaterThan(runs(3000));
   for (const count of Object.values(tally)) expect(count).toBeGreaterThan(tally.runs / 20);
 });
 

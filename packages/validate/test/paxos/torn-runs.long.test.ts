@@ -46,7 +46,8 @@ function withNames(text: string) {
   return JSON.stringify({ params: named, action, ...rest });
 }
 
-const runs = await fc.sample(correctRun, { seed: 1, numRuns: 12, plugins: [fc.unbiased()] });
+const numRuns = Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 8);
+const runs = await fc.sample(correctRun, { seed: 1, numRuns, plugins: [fc.unbiased()] });
 const draws = await fc.sample(fc.nat(9999), { seed: 2, numRuns: 9973, plugins: [fc.unbiased()] });
 
 it.each(Object.entries({ total: trace, split, clock: clocked('clock'), causal: clocked('causal') }))(

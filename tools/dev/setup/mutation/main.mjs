@@ -1,7 +1,7 @@
 // `npm run mutation -- SEED [COUNT [AREA...]]` measures the gate's tests on a sample of mutants of the last commit. ../README.md has the method.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { randomNumbers } from '@synod/spec/internal';
@@ -48,11 +48,12 @@ async function vitest(name, args, env, limitMs) {
 }
 
 /** Runs all tests without a mutant. Returns the passing tests that reach each mutant. */
-async function findCoveringTests() {
+async function findCoveringTests(sample) {
   const hits = join(clone, 'hits.log');
+  const hasCluster = sample.some(({ file }) => file.includes('/cluster/'));
   const files = run('git', 'ls-files')
     .split('\n')
-    .filter((file) => testFiles.test(file));
+    .filter((file) => testFiles.test(file) && (hasCluster || !file.includes('/cluster/')));
   const { testResults } = await vitest('all', files, { SYNOD_MUTANT_HITS: hits }, 3_600_000);
   const tests = new Map();
   for (const { name: path, status, startTime, endTime, assertionResults } of testResults) {
@@ -113,11 +114,9 @@ async function measure() {
   for (const task of ['build', 'assemble']) run(process.execPath, 'tools/dev/setup/run.cjs', task);
   // Nothing changes from here on, so no run needs to check the build.
   writeFileSync(join(clone, 'tools/dev/setup/run.cjs'), '');
-  appendFileSync(
-    join(clone, 'tools/dev/setup/vitest/seed.mjs'),
-    readFileSync(join(import.meta.dirname, 'name-tests.mjs')),
-  );
-  const testsOf = await findCoveringTests();
+  const setup = join(clone, 'tools/dev/setup/vitest/seed.mjs');
+  writeFileSync(setup, readFileSync(join(import.meta.dirname, 'name-tests.mjs')) + readFileSync(setup, 'utf8'));
+  const testsOf = await findCoveringTests(sample);
   const detected = [];
   const queue = sample.values();
   const work = async () => {

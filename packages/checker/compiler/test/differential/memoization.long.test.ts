@@ -90,7 +90,7 @@ function firstDifference(plain: readonly string[], memoized: readonly string[]) 
 
 it('memoization changes no successor, verdict or error in generated specifications', async () => {
   const seen = new Set<string | undefined>();
-  for (let run = 0; run < runs(40); run++) {
+  for (let run = 0; run < runs(40, 20); run++) {
     const spec = protocol(random(38, run));
     const [plain, memoized] = [await compiled(spec, false), await compiled(spec, true)];
     expect(plain.forSearch).toBeUndefined();

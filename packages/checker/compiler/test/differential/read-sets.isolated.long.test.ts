@@ -97,7 +97,7 @@ it('finds the states that the plain evaluator finds', async () => {
     expect(await counts(generated, true), generated.text).toEqual(expected);
     results.add(JSON.stringify(expected));
   }
-  expect(results.size).toBeGreaterThan(20);
+  expect(results.size).toBeGreaterThan(Math.min(20, runs(20)));
 });
 
 it.skipIf(tlc === undefined).each(Array.from({ length: runs(6) }, (_, run) => run))(

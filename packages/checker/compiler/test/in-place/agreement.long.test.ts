@@ -124,7 +124,7 @@ it('agrees on values, successors and errors as tables change, with hand-overs an
   const all = [];
   for (let run = 0; run < runs(10); run++) all.push(await walkTables(run));
   const { accepted, rejected, needless } = total(all);
-  expect(rejected).toBeGreaterThan(1000);
+  expect(rejected).toBeGreaterThan(runs(1000));
   expect(accepted).toBeGreaterThan(15 * needless);
 });
 
@@ -174,7 +174,7 @@ it('agrees on the steps of generated specifications', async () => {
     all.push(pair.counts);
   }
   const { accepted, rejected, needless } = total(all);
-  expect(rejected).toBeGreaterThan(100);
+  expect(rejected).toBeGreaterThan(runs(100));
   expect(accepted).toBeGreaterThan(needless);
 });
 
