@@ -14,7 +14,7 @@ const quorum = fc.shuffledSubarray(members, { minLength: 2 });
 const edit = fc.tuple(fc.constantFrom('drop', 'copy', 'move'), fc.nat(), fc.nat());
 const cases = await fc.sample(
   fc.tuple(quorum, quorum, fc.constantFrom('x', 'x', 'y'), fc.array(edit, { maxLength: 2 })),
-  { seed: 1 },
+  { seed: 1, numRuns: Math.ceil(1.5 * (fc.readConfigureGlobal().numRuns ?? 100)) },
 );
 
 const summary = (report: TraceReport | undefined) => [
@@ -52,7 +52,9 @@ it.each(protocols)('agrees with validate on edited runs of $name', async ({ name
     executions.map(summary),
   );
   const conforming = executions.filter(({ verdict }) => verdict === 'conforms');
-  expect(Math.min(conforming.length, executions.length - conforming.length)).toBeGreaterThan(cases.length / 15);
+  expect(Math.min(conforming.length, executions.length - conforming.length)).toBeGreaterThan(
+    cases.length / 15,
+  );
   for (const report of new Map(conforming.map((one) => [waivers(one).join(), one])).values()) {
     const fresh = await open();
     const checklist = fresh.checklist();

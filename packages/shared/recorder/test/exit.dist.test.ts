@@ -38,17 +38,20 @@ test('a simulated crash still loses the events that were not flushed', () => {
   expect(run("open('./p.ndjson').record({ action: 'Restart' });").actions).toEqual(['First', 'Restart']);
 });
 
-test.each(['', 'process.exit(0);'])('a trace that cannot be written fails the program, and the others are still flushed: %s', (exit) => {
-  const ending = `
+test.each(['', 'process.exit(0);'])(
+  'a trace that cannot be written fails the program, and the others are still flushed: %s',
+  (exit) => {
+    const ending = `
     recorder.close();
     mkdirSync('gone');
     open('gone/q.ndjson').record({ action: 'Lost' });
     rmSync('gone', { recursive: true });
     open('p.ndjson').record({ action: 'Restart' });
     ${exit}`;
-  expect(run(ending)).toEqual({
-    status: 1,
-    stderr: expect.stringContaining('q.ndjson'),
-    actions: ['First', 'Last', 'Restart'],
-  });
-});
+    expect(run(ending)).toEqual({
+      status: 1,
+      stderr: expect.stringContaining('q.ndjson'),
+      actions: ['First', 'Last', 'Restart'],
+    });
+  },
+);

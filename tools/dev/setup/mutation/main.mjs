@@ -115,7 +115,10 @@ async function measure() {
   // Nothing changes from here on, so no run needs to check the build.
   writeFileSync(join(clone, 'tools/dev/setup/run.cjs'), '');
   const setup = join(clone, 'tools/dev/setup/vitest/seed.mjs');
-  writeFileSync(setup, readFileSync(join(import.meta.dirname, 'name-tests.mjs')) + readFileSync(setup, 'utf8'));
+  writeFileSync(
+    setup,
+    readFileSync(join(import.meta.dirname, 'name-tests.mjs')) + readFileSync(setup, 'utf8'),
+  );
   const testsOf = await findCoveringTests(sample);
   const detected = [];
   const queue = sample.values();
