@@ -47,6 +47,9 @@ async function vitest(name, args, env, limitMs) {
   return existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : undefined;
 }
 
+/** The name that `--testNamePattern` matches. The report's `fullName` has other separators. */
+const nameOf = ({ ancestorTitles, title }) => [...ancestorTitles, title].join(' > ');
+
 /** Runs all tests without a mutant. Returns the passing tests that reach each mutant. */
 async function findCoveringTests(sample) {
   const hits = join(clone, 'hits.log');
@@ -62,14 +65,14 @@ async function findCoveringTests(sample) {
     if (status !== 'passed') continue;
     tests.set(JSON.stringify([path, null]), {
       file,
-      names: assertionResults.map(({ fullName }) => fullName),
+      names: assertionResults.map(nameOf),
       ms: endTime - startTime,
     });
-    for (const { ancestorTitles, title, fullName, duration = 0 } of assertionResults)
-      tests.set(JSON.stringify([path, [...ancestorTitles, title].join(' > ')]), {
+    for (const test of assertionResults)
+      tests.set(JSON.stringify([path, nameOf(test)]), {
         file,
-        names: [fullName],
-        ms: duration,
+        names: [nameOf(test)],
+        ms: test.duration ?? 0,
       });
   }
   const lines = [...new Set(readFileSync(hits, 'utf8').split('\n'))];
@@ -104,7 +107,7 @@ async function outcomeOf(mutant, covering) {
   const report = await vitest(mutant.id, args, { SYNOD_MUTANT: String(mutant.id) }, timeoutMs);
   if (report === 'timeout') return report;
   if (report?.testResults.some(({ status }) => status === 'failed')) return 'killed';
-  return report?.numPassedTests > 0 ? 'survived' : 'did not run';
+  return report?.numPassedTests >= names.size ? 'survived' : 'did not run';
 }
 
 async function measure() {
