@@ -47,5 +47,5 @@ export async function compare(modules: Record<string, string>, cfg: string, scop
   const formulasOf = (text: string, path = name) =>
     compareFormulas([sides], new Map([[join(dir, path), text]]));
   const report = await checkTranscription(loaded(code), file, { source });
-  return { ...written, code, file, source, loaded, edited, formulasOf, report };
+  return { ...written, code, file, source, loaded, edited, sides, formulasOf, report };
 }

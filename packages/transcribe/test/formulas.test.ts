@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { checkTranscription } from '@synod/conformance';
+import { compareFormulas } from '@synod/formula-comparison/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { compare } from './compare.js';
 import { transcribeShop } from './shop.js';
@@ -133,6 +134,14 @@ it.each([
   expect(shop.formulasOf(edit(before, after))).toMatchObject({
     differences: [],
     unproven: [{ note: expect.stringContaining(note) }],
+  });
+});
+
+it('TLA+ that cannot be read as a formula is neither the same nor different', () => {
+  const config = { ...shop.sides.config, specification: 'Missing' };
+  expect(compareFormulas([{ ...shop.sides, config }])).toMatchObject({
+    differences: [],
+    unproven: [{ note: expect.stringContaining('Missing') }],
   });
 });
 

@@ -49,6 +49,11 @@ describe('several threads give the same result as one', () => {
     });
   });
 
+  it('when a step leads to a state from before the seen set grew', async () => {
+    const found = await exploreWith({ size: 90, returns: true }, 3, { check: { properties: false } });
+    expect(found).toMatchObject({ ending: { type: 'complete' }, distinct: 90 ** 3 });
+  });
+
   it('at a state limit', async () => {
     const single = await exploreWith({ size: 30 }, 1, { limit: 10_000 });
     expect(single).toMatchObject({ ending: { type: 'limit' }, distinct: 10_001 });

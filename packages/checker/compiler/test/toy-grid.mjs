@@ -9,6 +9,7 @@ export async function load({
   deadlock = false,
   delaysWorkers = false,
   workerFate,
+  returns = false,
 }) {
   const successor = new Int32Array(3);
   return {
@@ -34,6 +35,10 @@ export async function load({
         successor[i]++;
         emit(-1);
       }
+      if (!returns) return;
+      // This step leads to a state that was found long before.
+      for (let j = 0; j < 3; j++) successor[j] = Math.floor((7 * states[at + j]) / 8);
+      emit(-1);
     },
     label: () => ({ action: 'Go', parameters: [], key: 'Go' }),
     invariants: [

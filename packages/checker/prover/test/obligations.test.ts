@@ -266,6 +266,12 @@ const safetyCases: Readonly<Record<string, readonly Case[]>> = {
       { lemmas: raw`4 \div (x + 1) >= 0 /\ x # 2` },
     ],
     [
+      'may be used for an action property',
+      'holds Next',
+      { provedInvariants: integer, next: raw`x' \in Int`, lemmas: 'x # 1', steps: "[x' # 0]_x" },
+      { lemmas: 'x # 0' },
+    ],
+    [
       'about steps may be used in induction',
       'holds Next',
       { inductive: nat, next: raw`x' \in Int`, actionLemmas: "x' >= x - 1" },

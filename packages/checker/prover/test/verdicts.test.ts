@@ -11,7 +11,7 @@ import { selectTasks } from '../dist/select.js';
 import { Session } from '../dist/session.js';
 import type { Solver } from '../dist/smt/solver.js';
 import { claimsOf, proveTheorem } from '../dist/theorem.js';
-import { smallSolver } from './small-solver.js';
+import { smallSolver, solve } from './small-solver.js';
 import { moduleFile, sourceOf } from './support.js';
 
 const { raw } = String;
@@ -25,6 +25,7 @@ Spec == Init /\ [][Next]_x`;
 interface Options {
   readonly definitions?: string;
   readonly solver?: Solver;
+  readonly rounds?: number;
   readonly hints?: ReadonlyMap<string, string>;
   /** The result of the cross-check, by the index of the theorem. */
   readonly crossChecks?: readonly CrossCheckResult[];
@@ -35,14 +36,14 @@ async function run(formulas: readonly string[], options: Options = {}) {
   const { definitions = counter, solver = smallSolver(), hints = new Map(), crossChecks = [] } = options;
   const lines = [definitions, ...formulas.map((formula, index) => `THEOREM T${index} == ${formula}`)];
   const source = await sourceOf(moduleFile('M', lines.join('\n')));
-  const ignore = (): void => {};
+  const queries: string[] = [];
   const session = new Session(source, {
     solver,
-    rounds: 1,
+    rounds: options.rounds ?? 1,
     hints,
     recorded: new Map(),
-    onProgress: ignore,
-    onProved: ignore,
+    onProgress: () => {},
+    onProved: (proved) => void queries.push(...proved.map(({ text }) => text)),
   });
   const checklist = new Checklist();
   const theorems: TheoremResult[] = [];
@@ -54,6 +55,7 @@ async function run(formulas: readonly string[], options: Options = {}) {
   const conclusion = checklist.conclude();
   return {
     session,
+    queries,
     theorems,
     outcomes: theorems.map(({ outcome }) => outcome),
     verdict: verdictOf(conclusion),
@@ -158,6 +160,25 @@ describe('only `unsat` is a proof', () => {
       expect(await run([formula], { solver })).toMatchObject({ outcomes: ['unknown'], verdict: 'unknown' });
   });
 
+  test('a query that one round leaves undecided is tried again in the next', async () => {
+    const small = smallSolver();
+    const solver: Solver = {
+      ...small,
+      check: async (query) => {
+        const result = await small.check(query);
+        return result.status === 'unsat' && query.seed === 0 ? { status: 'unknown', values: [] } : result;
+      },
+    };
+    expect(await run([holds], { solver })).toMatchObject({ verdict: 'unknown' });
+    expect(await run([holds], { solver, rounds: 2 })).toMatchObject({ verdict: 'proved' });
+  });
+
+  test('the queries that a proof rests on are handed out, and each is unsatisfiable', async () => {
+    const { queries } = await run([holds]);
+    expect(new Set(queries.map((text) => solve(text).status))).toEqual(new Set(['unsat']));
+    expect((await run([fails])).queries).toEqual([]);
+  });
+
   test('a recorded strategy is tried, not trusted', async () => {
     const hints = new (class extends Map<string, string> {
       override get = (): string => 'all, round 1';
@@ -253,6 +274,19 @@ test.for(['lemmas', 'actionLemmas'])('one of the %s is assumed only if it is wel
   };
   expect(await outcomeWith(false)).toBe('open');
   expect(await outcomeWith(true)).toBe('proved');
+});
+
+test('contradictory guards prove only the obligations of their own scenario', async () => {
+  const { session } = await run([], { solver: withoutModels() });
+  const formula = await session.source.theory.parse(raw`x \in Nat => x > 0`);
+  const problem = session.encode([], (background) => formulaObligations(background, 'T', formula, []));
+  const [wrong] = problem.obligations as [Obligation];
+  const { scenario } = wrong;
+  const dead = { ...wrong, scenario: { ...scenario, path: { ...scenario.path, guards: [false] } } };
+  const outcomeOf = async (...obligations: Obligation[]): Promise<string> =>
+    (await discharge({ ...problem, obligations }, { ...session.options, name: 'T' })).kind;
+  expect(await outcomeOf(dead, { ...dead })).toBe('proved');
+  expect(await outcomeOf(dead, wrong, { ...wrong })).toBe('open');
 });
 
 test('a cross-check that finds nothing does not prove a theorem', async () => {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import {
   allowancesOf,
   Checklist,
+  concludeRun,
   type RemarkOptions,
   remarkOptionKinds,
   settle,
@@ -152,6 +153,13 @@ it('warns about an allowance that nothing needs, unless another command could ne
   expect(unchecked.filter(({ waiver }) => waiver === 'unused-allowance')).toMatchObject([
     { name: 'allow cannot-fail' },
   ]);
+});
+
+it.each([
+  [['no-fair-behaviour'], 'passed'],
+  [['no-fair-behaviour', 'cannot-fail'], 'inconclusive'],
+] as const)('if unused allowances are denied, a run whose cfg file allows %j is %s', (allowed, verdict) => {
+  expect(concludeRun(doubted(allowed), 'model', { deny: ['unused-allowance'] }).verdict).toBe(verdict);
 });
 
 it.each([

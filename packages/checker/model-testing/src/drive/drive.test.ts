@@ -76,6 +76,17 @@ describe('a conforming implementation', () => {
     expect((await drive(partial)).verdict).toBe('diverges');
   });
 
+  it('covers only the transitions that it is known to have taken', async () => {
+    const taken = async (hiddenVariables: readonly string[]): Promise<number> => {
+      let count = 0;
+      const observe = hiddenVariables.length === 0 ? {} : { observe: (_, { sent }) => ({ sent }) };
+      const { steps } = await drive(observe, { hiddenVariables, onStep: () => void count++ });
+      return count / steps;
+    };
+    expect(await taken([])).toBe(1);
+    expect(await taken(['last'])).toBeLessThan(1);
+  });
+
   it('may list a set in a different order after rejecting a step', async () => {
     let times = 0;
     const shuffled = await drive({
