@@ -14,7 +14,7 @@ const quorum = fc.shuffledSubarray(members, { minLength: 2 });
 const edit = fc.tuple(fc.constantFrom('drop', 'copy', 'move'), fc.nat(), fc.nat());
 const cases = await fc.sample(
   fc.tuple(quorum, quorum, fc.constantFrom('x', 'x', 'y'), fc.array(edit, { maxLength: 2 })),
-  { seed: 1, numRuns: Math.ceil(1.5 * (fc.readConfigureGlobal().numRuns ?? 100)) },
+  { seed: 1, numRuns: Math.ceil(150 * Number(process.env['SYNOD_RUNS'] ?? 1)) },
 );
 
 const summary = (report: TraceReport | undefined) => [

@@ -62,10 +62,11 @@ describe('smoke test of each command', () => {
     });
   }
 
-  // The slowest models are in check.long.test.ts.
-  it('synod conform: the committed models conform, and it reports what was compared', slow, async () => {
-    await expectChecked('others');
-  });
+  it.each(['large', 'others'] as const)(
+    'synod conform: the committed models conform, and it reports what was compared: %s',
+    { timeout: 600_000 },
+    expectChecked,
+  );
 
   it('covers every command', () => {
     const testedSeparately = [

@@ -46,7 +46,7 @@ function withNames(text: string) {
   return JSON.stringify({ params: named, action, ...rest });
 }
 
-const numRuns = Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 8);
+const numRuns = Math.ceil(12 * Number(process.env['SYNOD_RUNS'] ?? 1));
 const runs = await fc.sample(correctRun, { seed: 1, numRuns, plugins: [fc.unbiased()] });
 const draws = await fc.sample(fc.nat(9999), { seed: 2, numRuns: 9973, plugins: [fc.unbiased()] });
 

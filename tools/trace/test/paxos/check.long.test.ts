@@ -3,18 +3,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Run, synod, synodWith, withFolder, withProject } from '../synod.js';
-import { expectChecked } from './check-table.js';
 
 const slow = { timeout: 120_000 };
 
 describe('synod conform', () => {
-  // commands.full.test.ts checks the smaller models.
-  it('finds that the largest committed models conform, and reports what was compared', {
-    timeout: 600_000,
-  }, async () => {
-    await expectChecked('large');
-  });
-
   it('prints the result as JSON', slow, async () => {
     const { status, stdout } = await synod(['conform', 'MCPaxosOne', '--json']);
     expect(status).toBe(0);
