@@ -77,9 +77,9 @@ function paired(bench: BenchContext, group: Group, rows: readonly Row[]): readon
     const conforms = workload.lastEvent === undefined;
     const args = ['validate', file, ...options, '--json'];
     const matched = `"matched": ?${conforms ? events : events - 1}\\b`;
-    const variant = (name: string, clone: string): Variant => ({
+    const variant = (name: string, clone: string, ...own: string[]): Variant => ({
       name,
-      command: { ...synodCommand(clone, args, [matched]), exitCode: conforms ? 0 : 1 },
+      command: { ...synodCommand(clone, [...args, ...own], [matched]), exitCode: conforms ? 0 : 1 },
     });
     return {
       id,
@@ -87,7 +87,8 @@ function paired(bench: BenchContext, group: Group, rows: readonly Row[]): readon
       task: `${id}: ${thousands(events)} events`,
       work: workload.description,
       prepare: () => writeTrace(file, workload, events),
-      subject: variant('synod', root),
+      // etcd's cfg file assigns s1 to s5, which its module does not declare.
+      subject: variant('synod', root, ...(id.startsWith('etcd') ? ['--allow', 'unused-override'] : [])),
       baseline: variant(release.name, releaseDir),
       amount: { unit: 'events', count: events },
       goal: { ...noSlower, ...(longer !== undefined && { longer }) },

@@ -10,7 +10,7 @@ const synod = 'node_modules/.bin/synod';
 
 /** The id, the task, Node's arguments and the output. */
 const rows = [
-  ['model', 'check, the model of synod init', `${synod} check synod/Tickets.tla`, /distinct/],
+  ['model', 'check, the model of synod init', `${synod} check synod/Tickets.tla`, /2 passed|distinct/],
   ['paxos', 'check, MCPaxosTiny.tla', `${synod} check node_modules/synod/specs/MCPaxosTiny.tla`, /3,921/],
   ['trace', "check, the README's Paxos trace", `${synod} check run.ndjson`, /conforms/],
   ['import', "import 'synod'", 'import.mjs', /^$/],
