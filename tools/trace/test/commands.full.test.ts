@@ -63,9 +63,11 @@ describe('smoke test of each command', () => {
   }
 
   it.each(['large', 'others'] as const)(
-    'synod conform: the committed models conform, and it reports what was compared: %s',
-    { timeout: 600_000 },
-    expectChecked,
+    'synod conform: the committed models conform: %s',
+    slow,
+    async (group) => {
+      await expectChecked(group);
+    },
   );
 
   it('covers every command', () => {
