@@ -9,7 +9,7 @@ import { byProcessAndSeq, predecessors } from './predecessors.js';
 import { randomTrace } from './random-trace.js';
 
 const spec = jobs();
-const runs = Array.from({ length: runCount(60) }, (_, run) => run);
+const runs = Array.from({ length: runCount(60, 60) }, (_, run) => run);
 
 /** The conforming trace of a run, and its mutant. */
 function drafts(run: number): { readonly good: Draft; readonly bad: Draft } {
