@@ -1,7 +1,7 @@
 // `npm run mutation -- SEED [COUNT [AREA...]]` measures the gate's tests on a sample of mutants of the last commit. ../README.md has the method.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { randomNumbers } from '@synod/spec/internal';
@@ -117,10 +117,9 @@ async function measure() {
   for (const task of ['build', 'assemble']) run(process.execPath, 'tools/dev/setup/run.cjs', task);
   // Nothing changes from here on, so no run needs to check the build.
   writeFileSync(join(clone, 'tools/dev/setup/run.cjs'), '');
-  const setup = join(clone, 'tools/dev/setup/vitest/seed.mjs');
-  writeFileSync(
-    setup,
-    readFileSync(join(import.meta.dirname, 'name-tests.mjs')) + readFileSync(setup, 'utf8'),
+  appendFileSync(
+    join(clone, 'tools/dev/setup/vitest/seed.mjs'),
+    readFileSync(join(import.meta.dirname, 'name-tests.mjs')),
   );
   const testsOf = await findCoveringTests(sample);
   const detected = [];

@@ -2,8 +2,6 @@
 import { afterEach, beforeEach, expect } from 'vitest';
 
 const { testPath } = expect.getState();
-// As in the gate.
-process.env.SYNOD_RUNS = testPath?.includes('.long.') ? '0.25' : '1';
 
 function setTest(name) {
   process.env.SYNOD_MUTANT_TEST = JSON.stringify([testPath, name]);
