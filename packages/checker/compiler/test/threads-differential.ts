@@ -48,7 +48,7 @@ export function compareThreads({ compileModel, exploreEngine, loadModules }: Com
     ['deltas, then memo', { check: unchecked }, 4],
   ] as const)('threads change no result of %s with %j', async (engine, options, index) => {
     vi.stubEnv('SYNOD_TEST_DELTAS', `${engines[engine]},3,50`);
-    const count = runs(4);
+    const count = runs(4, 4);
     let parallel = 0;
     for (let run = index * count; run < (index + 1) * count; run++) {
       const model = modelOf(run);
