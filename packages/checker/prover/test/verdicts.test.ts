@@ -160,7 +160,7 @@ describe('only `unsat` is a proof', () => {
       expect(await run([formula], { solver })).toMatchObject({ outcomes: ['unknown'], verdict: 'unknown' });
   });
 
-  test('a query that one round leaves undecided is tried again in the next', async () => {
+  test('a query that one round leaves undecided is retried in the next', async () => {
     const small = smallSolver();
     const solver: Solver = {
       ...small,

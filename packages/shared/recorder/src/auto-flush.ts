@@ -23,7 +23,7 @@ function flushDue(): void {
   }
 }
 
-/** Also flushes before the event loop goes on, and before the process exits. */
+/** Also flushes before the next turn of the event loop, and before the process exits. */
 export function autoFlushed(path: string, recorder: Recorder): Recorder {
   const file = resolve(path);
   due.delete(file);

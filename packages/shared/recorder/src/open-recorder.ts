@@ -41,8 +41,8 @@ export interface OpenedRecorder {
 const chunkBytes = 1024 * 1024;
 
 /**
- * Records the trace of a process in a file, and resumes it if the file exists. The recorder also flushes before the event loop
- * goes on, and before the process exits.
+ * Records the trace of a process in a file, and resumes it if the file exists. The recorder also flushes before the next turn
+ * of the event loop, and before the process exits.
  *
  * @throws RecorderError if the file has a corrupt complete line, belongs to another process, has a different header
  * (`meta` may differ), or is not writable. The file is then left unchanged.
