@@ -193,21 +193,23 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
     try {
       const leader = await cluster.leader();
       const session = await internals.openSession(cluster.send(leader), {
-        ttl: 2 * quietMs,
+        ttl: 3 * quietMs,
         timeout: timeoutMs,
       });
       await leader.execute(put('leased', 'v', session.id));
       const follower = cluster.members.find((member) => member !== leader) as Member;
+      await follower.read({ type: 'range', key: Buffer.from('leased') });
       cluster.partition(follower);
-      await delay(4 * quietMs);
+      const leasedKeys = (): number =>
+        (follower.readStale({ type: 'range', key: Buffer.from('leased') }) as { readonly count: number })
+          .count;
+      // Entries that were on their way have been applied by then.
+      await delay(quietMs);
+      const before = leasedKeys();
+      // A member counts a lease's time in ticks of 100 ms, so many short waits outlast it also when the process stalls.
+      for (let tick = 0; tick < 12; tick += 1) await delay(100);
+      verify(leasedKeys() === before, 'a lease expired on a member that received no log entry');
       cluster.partition(undefined);
-      for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; await delay(5))
-        if (follower.status().applied >= leader.status().applied) break;
-      const [leaderReply, followerReply] = [leader, follower].map((member) =>
-        member.readStale({ type: 'range', key: Buffer.from('leased') }),
-      );
-      const counts = [leaderReply, followerReply].map((reply) => (reply as { readonly count: number }).count);
-      verify(counts[0] === counts[1], 'a lease expired on one member but not on another');
       await session.close();
     } finally {
       cluster.partition(undefined);
