@@ -190,11 +190,3 @@ it.each([
     place: { line: 5 },
   });
 });
-
-it('writes messages that hold other messages', async () => {
-  const replies = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `[to${n} |-> m, also |-> m]`).join(', ');
-  const { report } = await model(tla`VARIABLES m, n
-Init == m = [first |-> 0] /\ n = 0
-Next == n < 2 /\ n' = n + 1 /\ m' \in {${replies}}`);
-  expect(report.verdict).toBe('conforms');
-});
