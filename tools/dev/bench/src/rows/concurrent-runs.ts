@@ -87,7 +87,7 @@ function causalRows(
   id: string,
   module: 'Channels' | 'MessageBag',
 ): readonly Benchmark[] {
-  const events = Math.ceil(100_000 * scale);
+  const events = Math.ceil(20_000 * scale);
   const workload = broadcasts(module, 'causal');
   const wrong = (percent: number): Benchmark => {
     const index = Math.floor((events * percent) / 100);
