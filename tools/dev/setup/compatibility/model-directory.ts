@@ -24,6 +24,11 @@ function modelDirectory(): Files {
     'LockIsSafe.cfg': withDirective('expect Exclusive', 'Lock.cfg'),
     'LockIsStuck.cfg': btoa('\\* synod: expect deadlock\nCONSTANT Client = {}\nINIT Init\nNEXT Next\n'),
     'Renamed.cfg': withDirective('module Lock', 'Lock.cfg'),
+    'ToggleOverride.cfg': btoa('\\* synod: allow unused-override\nCONSTANT Size = 1\nSPECIFICATION Spec\n'),
+    'Choice.tla': btoa('---- MODULE Choice ----\nEXTENDS Consensus\n====\n'),
+    'Choice.cfg': btoa(
+      '\\* synod: bundled Consensus\nCONSTANT Value = {a, b}\nSPECIFICATION Spec\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n',
+    ),
   };
 }
 

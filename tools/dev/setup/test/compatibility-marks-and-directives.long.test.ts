@@ -75,7 +75,9 @@ it.each(recorded<DirectorySample>('model-directory.json'))(
 
 it('records models whose verdicts depend on their directives', async () => {
   expect((await writeDirectorySample(thisClone)).verdicts).toEqual({
+    'Choice.cfg': 'conforms',
     'Lock.cfg': 'conforms',
+    'ToggleOverride.cfg': 'conforms',
     'LockIsSafe.cfg': 'diverges',
     'LockIsStuck.cfg': 'conforms',
     'Renamed.cfg': 'conforms',
