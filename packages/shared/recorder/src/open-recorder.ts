@@ -2,7 +2,6 @@ import { accessSync, closeSync, constants, openSync, readSync, truncateSync } fr
 import { dirname } from 'node:path';
 import { namesOf } from '@synod/options';
 import { encodeLine } from '@synod/options/internal';
-import { autoFlushed } from './auto-flush.js';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { recorder, type SlowFlush } from './recorder.js';
@@ -41,18 +40,19 @@ export interface OpenedRecorder {
 const chunkBytes = 1024 * 1024;
 
 /**
- * Records the trace of a process in a file, and resumes it if the file exists. The recorder also flushes before the next turn
- * of the event loop, and before the process exits.
+ * Records the trace of a process in a file, and resumes it if the file exists. `record` writes each event at once.
  *
  * @throws RecorderError if the file has a corrupt complete line, belongs to another process, has a different header
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
-  const opened = openRecorderWith(undefined, path, options);
-  return { ...opened, recorder: autoFlushed(path, opened.recorder) };
+  return openRecorderWith(undefined, path, options);
 }
 
-/** @param open opens the file for appending, at the first write. It thus chooses the permissions of a new file */
+/**
+ * @param open opens the file for appending, at the first write. It thus chooses the permissions of a new file. With it,
+ * only `flush` and `close` write
+ */
 export function openRecorderWith(
   open: FileOperations['open'] | undefined,
   path: string,

@@ -1,7 +1,7 @@
 import { namesOf } from '@synod/options';
 import { encodeNotedLine, isMap } from '@synod/options/internal';
 import { RecorderError, rejectUnknownOptions } from './errors.js';
-import type { Sink } from './sink.js';
+import { type Sink, unbuffered } from './sink.js';
 import { createProcessClock, type VectorClock } from './vector-clock.js';
 
 /** An event as the application provides it (docs/reference/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
@@ -41,11 +41,11 @@ export interface Recorder {
   /** Whether recording is enabled. Check it first if an event is expensive to build. */
   readonly on: boolean;
   /**
-   * Records an event, which happens after everything recorded or received so far. The next `flush` writes it. A value that
-   * the trace format cannot hold, such as `undefined`, is left out, and validation lists its path as not checked. So is
-   * any field that `RecordedEvent` does not declare.
+   * Records an event, which happens after everything recorded or received so far. A file gets it at once, and another
+   * sink at the next `flush`. A value that the trace format cannot hold, such as `undefined`, is left out, and validation
+   * lists its path as not checked. So is any field that `RecordedEvent` does not declare.
    *
-   * @throws RecorderError if the event is empty or cannot be serialized as JSON
+   * @throws RecorderError if the event is empty or cannot be serialized as JSON, or the file cannot be written
    */
   record(event: RecordedEvent): void;
   /** The vector clock to attach to a message that is sent now. */
@@ -152,13 +152,14 @@ export function recorder(options: RecorderOptions): Recorder {
   return {
     on: true,
     record(event) {
-      if (failure !== undefined) return;
+      if (failure !== undefined) return unbuffered in sink ? flush() : undefined;
       const fields = serializeFields(gap === 'pending' ? withGapMark(event) : event, notes);
       notes = undefined;
       if (gap === 'pending') gap = 'marked';
       processClock.tick();
       pendingLines += `${linePrefix}${seq},"clock":${JSON.stringify(processClock.now())},${fields}\n`;
       seq += 1;
+      if (unbuffered in sink) flush();
     },
     stamp: () => processClock.now(),
     receive(clock) {
