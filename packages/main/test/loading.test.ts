@@ -12,7 +12,7 @@ const program = `
   session.post('Debugger.enable');
 `;
 
-it('loads no store, solver or optional dependency', { timeout: 60_000 }, () => {
+it('loads no store, solver or optional dependency', () => {
   const loaded = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
   expect(loaded).toContain('/explorer/dist/');
   expect(

@@ -212,43 +212,39 @@ describe('ranking the ballots', () => {
     return { hidden, events };
   }
 
-  it.each(models)(
-    'gives the same answers as all ballots of %s',
-    { timeout: 120_000 },
-    async (spec, constants) => {
-      const systemUpTo = (highest: number): TransitionSystem =>
-        instantiate(transcriptionOf(spec).specification, { ...constants, Ballot: interval(0, highest) });
-      const system = systemUpTo(bound);
-      const target = await typeScriptTarget(project, spec, undefined, undefined);
-      const json = Object.entries({ ...constants, Ballot: interval(0, bound) }).map(([name, value]) => [
-        name,
-        toJson(value),
-      ]);
-      const random = randomNumbers(1);
-      const verdicts = new Set<boolean>();
-      for (let round = 0; round < 20; round++) {
-        const { hidden, events } = randomRun(system, random);
-        if (events.length === 0) continue;
-        const trace = traceOf({ spec, hidden, constants: Object.fromEntries(json) as object }, events);
-        try {
-          const { conforms, matched } = validateTrace(trace, modelSpace(system), {
-            maxFrontier: 500,
-          }).outcome;
-          const { outcome } = target.judge(trace, {}).validation;
-          expect({ conforms: outcome.conforms, matched: outcome.matched, hidden, events }).toEqual({
-            conforms,
-            matched,
-            hidden,
-            events,
-          });
-          verdicts.add(conforms);
-        } catch (error) {
-          if (!(error instanceof InputError) || error.code !== 'limit') throw error;
-        }
+  it.each(models)('gives the same answers as all ballots of %s', async (spec, constants) => {
+    const systemUpTo = (highest: number): TransitionSystem =>
+      instantiate(transcriptionOf(spec).specification, { ...constants, Ballot: interval(0, highest) });
+    const system = systemUpTo(bound);
+    const target = await typeScriptTarget(project, spec, undefined, undefined);
+    const json = Object.entries({ ...constants, Ballot: interval(0, bound) }).map(([name, value]) => [
+      name,
+      toJson(value),
+    ]);
+    const random = randomNumbers(1);
+    const verdicts = new Set<boolean>();
+    for (let round = 0; round < 20; round++) {
+      const { hidden, events } = randomRun(system, random);
+      if (events.length === 0) continue;
+      const trace = traceOf({ spec, hidden, constants: Object.fromEntries(json) as object }, events);
+      try {
+        const { conforms, matched } = validateTrace(trace, modelSpace(system), {
+          maxFrontier: 500,
+        }).outcome;
+        const { outcome } = target.judge(trace, {}).validation;
+        expect({ conforms: outcome.conforms, matched: outcome.matched, hidden, events }).toEqual({
+          conforms,
+          matched,
+          hidden,
+          events,
+        });
+        verdicts.add(conforms);
+      } catch (error) {
+        if (!(error instanceof InputError) || error.code !== 'limit') throw error;
       }
-      expect(verdicts.size).toBe(2);
-    },
-  );
+    }
+    expect(verdicts.size).toBe(2);
+  });
 });
 
 describe('hidden prepares', () => {
@@ -327,7 +323,7 @@ describe('hidden prepares', () => {
   it.each<[string, Constants]>([
     ['Paxos', { ...common, Value: values }],
     ['MultiPaxos', { ...common, Command: values, Slot: set([1, 2]) }],
-  ])('match the same prefixes as a plain search of %s', { timeout: 200_000 }, async (spec, constants) => {
+  ])('match the same prefixes as a plain search of %s', async (spec, constants) => {
     const system = instantiate(transcriptionOf(spec).specification, constants);
     const target = await typeScriptTarget(project, spec, undefined, undefined);
     const json = Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, toJson(value)]));

@@ -8,7 +8,7 @@ const graph = { engine: 'graph' } as const;
 const first = round(11, 'tea', ['x', 'y']);
 const chosen = (value: string) => ({ step: false, derived: { chosen: { '#set': [value] } } });
 
-describe("TLC's graph, under a run's own names", { timeout: 120_000 }, () => {
+describe("TLC's graph, under a run's own names", () => {
   it.each([
     ['Consensus', 1],
     ['Voting', 3],

@@ -13,7 +13,7 @@ const filesIn = (cache: string) => readdirSync(join(cache, 'code')).map((name) =
 it.each([
   ['a trace', failingTrace, 2],
   ['a model', ['check', 'specs/MCConsensus.tla'], 3],
-])('each thread of a check of %s saves its code once', { timeout: 120_000 }, (_, args, threads) => {
+])('each thread of a check of %s saves its code once', (_, args, threads) => {
   const cache = temporaryDir();
   const run = () => {
     const { status, stdout } = spawnSynod(args, { env: envOf(cache) });

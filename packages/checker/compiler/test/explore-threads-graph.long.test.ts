@@ -76,7 +76,7 @@ it('threads record the same graph as one thread, including the steps that a cons
     return { ...rest, threads: 0, hashes };
   };
   expect(await steps(2)).toEqual(await steps(1));
-}, 120_000);
+});
 
 it('threads decode the values that other threads interned first', async () => {
   const model = await boxes('INVARIANT Few');
@@ -86,4 +86,4 @@ it('threads decode the values that other threads interned first', async () => {
   expect(single.ending.type).toBe('invariant');
   expect(single.distinct).toBeGreaterThan(3000);
   expect(await explored(2)).toEqual({ ...single, threads: 2 });
-}, 120_000);
+});

@@ -36,7 +36,7 @@ it('a value that one thread interns decodes to the same value in the others', as
   const { ending } = (await explore(1, 'INVARIANT Few')) as { readonly ending: object };
   expect(ending).toMatchObject({ type: 'invariant' });
   expect(await explore(2, 'INVARIANT Few')).toMatchObject({ ending, threads: 2 });
-}, 60_000);
+});
 
 it('constraints are evaluated on values that another thread interned', async () => {
   const modules = await loadModules('Values', async () => ({ text, file: 'Values.tla' }));

@@ -12,7 +12,7 @@ const tlc = await findTlc({ offline: true }).then(
   () => false,
 );
 
-it.skipIf(!tlc)('the README example prints what the README says', { timeout: 60_000 }, () => {
+it.skipIf(!tlc)('the README example prints what the README says', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
   const code = /```js\n([^`]*)```/.exec(readme)?.[1] ?? '';
   expect(code).toContain("'traces/tlc/MCConsensus'");

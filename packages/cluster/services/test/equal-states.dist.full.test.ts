@@ -60,7 +60,7 @@ async function processCluster(format: string) {
   return { call, kill, start, compact, compare, raised };
 }
 
-describe.each(['json', 'zod', 'sqlite'])('a state machine on %s', { timeout: 240_000 }, (format) => {
+describe.each(['json', 'zod', 'sqlite'])('a state machine on %s', (format) => {
   test('survives kills, a catch-up and a version switch without an operator', async () => {
     const { call, kill, start, compact, compare, raised } = await processCluster(format);
     for (const [i, id] of ids.entries()) {

@@ -47,7 +47,7 @@ describe.each(cases)('$name', ({ name: spec, names, directory }) => {
           `${head} IF ${isOff(numberOf(rule))} THEN TRUE ELSE\n${' '.repeat(head.length)}`,
       ),
     );
-  }, 120_000);
+  });
 
   /** The number of lines that the module accepts with some rules switched off. */
   function accepted(lines: readonly Line[], off: readonly string[]): number {

@@ -90,7 +90,7 @@ describe('npm run selfcheck -- certificate', () => {
 });
 
 // `.ci/run` has the passing twin of `--tlc`.
-it.skipIf(!hasTlc)('certificate --write, --tlc and --deny', { timeout: 240_000 }, () =>
+it.skipIf(!hasTlc)('certificate --write, --tlc and --deny', () =>
   withProject(async (project) => {
     const run = (...flags: readonly string[]) =>
       selfcheck(['--project', project, 'certificate', 'MCConsensus', ...flags]);

@@ -20,7 +20,7 @@ describe('with disjoint quorums', () => {
     expect(stdout).toMatch(/type \|-> "2b", val \|-> v2\]/);
   });
 
-  it.skipIf(!hasTlc)('TLC finds a counterexample of the same length', { timeout: 60_000 }, async () => {
+  it.skipIf(!hasTlc)('TLC finds a counterexample of the same length', async () => {
     const { status, stdout } = await selfcheck(['disagreement']);
     expect(status).toBe(0);
     expect(stdout).toMatch(/TLC found two chosen values after 8 steps:/);

@@ -4,7 +4,7 @@ import { selfcheck } from './selfcheck.js';
 
 const mutants = (...args: string[]): Promise<Run> => selfcheck(['mutants', ...args]);
 
-describe('npm run selfcheck -- mutants', { timeout: 120_000 }, () => {
+describe('npm run selfcheck -- mutants', () => {
   it('reports which check killed each mutant, and the totals', async () => {
     const { status, stdout, stderr } = await mutants('--only', 'Paxos!Send');
     expect(stderr).toBe('');

@@ -19,7 +19,7 @@ const bug = seededBugs.find(({ id }) => id === 'acceptor/promise-lower');
 const [undetectable] = undetectableBugs;
 if (bug === undefined || undetectable === undefined) throw new Error('the catalogue has changed');
 
-describe('a run of protocol mutants', { timeout: 120_000 }, () => {
+describe('a run of protocol mutants', () => {
   const options = { project, seeds: 30, hidden: [] };
 
   it('does not depend on the number of workers', async () => {
@@ -61,7 +61,7 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   });
 });
 
-describe('npm run selfcheck -- mutants --protocol', { timeout: 120_000 }, () => {
+describe('npm run selfcheck -- mutants --protocol', () => {
   it('reports which check detected each bug, with the false conjunct', async () => {
     const { status, stdout, stderr } = await command('--only', 'acceptor/promise-lower');
     expect(stderr).toBe('');

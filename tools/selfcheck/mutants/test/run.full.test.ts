@@ -50,7 +50,7 @@ const endless = fake(
   "Send(s, { type: '1a', bal: s.msgs.size })",
 );
 
-describe('running mutants', { timeout: 120_000 }, () => {
+describe('running mutants', () => {
   let fullReport: Report;
 
   // Use a single run, because each run reloads the models.
@@ -62,7 +62,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
     const listed = [guard, weakInvariant, unreachable, lowestVote, strictInvariant].map(mutant);
     const mutants = [...listed, noOp, noOpWithWitness, beyondModels, throwing, endless];
     fullReport = await run(mutants, { witnesses: [...witnesses, added] });
-  }, 120_000);
+  });
 
   /** The report restricted to one mutant. */
   const reportFor = (id: string): Report => ({

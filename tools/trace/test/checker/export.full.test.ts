@@ -47,7 +47,7 @@ async function labels(): Promise<readonly string[]> {
   return graph.labels.map(({ key }) => key).toSorted();
 }
 
-describe.skipIf(!hasTlc)('synod export --spec, with the real TLC', { timeout: 60_000 }, () => {
+describe.skipIf(!hasTlc)('synod export --spec, with the real TLC', () => {
   it('reproduces the committed two-phase commit export byte for byte', async () => {
     const example = join(root, 'examples/two-phase-commit');
     expect(await exportSpecCommand([], { spec: join(example, 'MCTwoPhase.tla'), out, plain: true })).toBe(0);

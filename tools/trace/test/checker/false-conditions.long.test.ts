@@ -126,7 +126,7 @@ it('validate reports only conditions that are false, with m bound to the value t
     }
   }
   expect(diverging).toBeGreaterThan(20);
-}, 60_000);
+});
 
 it('explore reports only conditions that are false, and only for the action that the event logged', async () => {
   let unmatched = 0;
@@ -143,4 +143,4 @@ it('explore reports only conditions that are false, and only for the action that
     expect(conjuncts.map(({ text }) => text)).not.toContain('Log[l].action = name');
   }
   expect(unmatched).toBeGreaterThan(20);
-}, 60_000);
+});

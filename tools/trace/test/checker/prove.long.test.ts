@@ -44,7 +44,7 @@ const fermat = writeModule(
 THEOREM Hard == \\A a, b, c \\in Nat \\ {0} : a * a * a + b * b * b # c * c * c`,
 );
 
-describe('synod prove', { timeout: 120_000 }, () => {
+describe('synod prove', () => {
   it('prints a row per theorem, with what was assumed and what was not attempted', async () => {
     const { status, stdout } = await prove(counter, '--record');
     expect(stdout).toMatch(

@@ -131,4 +131,4 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
     stdout: expect.stringMatching(/corrupt: .* is corrupt at byte \d+: .*cannot be restored/),
   });
   expect(await synod(['ledger', join(dir, 'new/a1'), '--verify'])).toMatchObject({ status: 0 });
-}, 60_000);
+});

@@ -35,7 +35,7 @@ it('keeps a paused leader if the election timeout is long', async () => {
   expect(await leader()).toMatchObject({ member, ballot });
   const lease = await fetch(`http://${addresses[6]}/v3/lease/grant`, { method: 'POST', body: '{"TTL":1}' });
   expect(await lease.json()).toMatchObject({ TTL: '60' });
-}, 240_000);
+});
 
 it('exits if --dev is given an election timeout that is out of range', async () => {
   expect(await run('serve', '--dev', '--election-timeout', '5')).toMatchObject({

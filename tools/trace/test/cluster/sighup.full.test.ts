@@ -99,7 +99,7 @@ it('serve switches every endpoint to a new CA on SIGHUP, and keeps it when the f
   expect(await etcdStatus(etcd, newCa.files('client'))).toBe(200);
   const oldClient = { ...oldCa.files('client'), ca: newCa.files('client').ca };
   expect(await etcdStatus(etcd, oldClient)).toBe(403);
-}, 120_000);
+});
 
 it('the etcd port keeps the certificates that a connection to the native port has loaded', async () => {
   const [port, http, etcd] = await freePorts(3);
@@ -120,7 +120,7 @@ it('the etcd port keeps the certificates that a connection to the native port ha
   await store.close();
   writeFileSync(tls.key, '');
   expect(await etcdStatus(etcd, newCa.files('client'))).toBe(200);
-}, 120_000);
+});
 
 it('node reloads its certificates on SIGHUP', async () => {
   const [port = 0] = await freePorts(1);
@@ -138,7 +138,7 @@ it('node reloads its certificates on SIGHUP', async () => {
   const client = await connect({ host: '127.0.0.1', port }, { tls: newCa.files('client') });
   expect(client.node).toBe('a1');
   await client.close();
-}, 120_000);
+});
 
 it('./synod and serve --dev forward SIGHUP to members without TLS, which keep running', async () => {
   const dev = spawn(join(root, 'synod'), ['serve', '--dev', '--log-level', 'info']);
@@ -154,4 +154,4 @@ it('./synod and serve --dev forward SIGHUP to members without TLS, which keep ru
   await expect.poll(() => output, { timeout: 100_000 }).toContain('Press Ctrl-C');
   for (let i = 0; i < 2; i += 1) await hangUp(dev, /(?:"event":"no-certificates".*){3}/s);
   expect(output).not.toContain('exited');
-}, 120_000);
+});

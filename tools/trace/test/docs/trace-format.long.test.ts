@@ -22,7 +22,7 @@ function files(kind: string): readonly string[] {
   });
 }
 
-describe('docs/reference/trace-format.md', { timeout: 60_000 }, () => {
+describe('docs/reference/trace-format.md', () => {
   const good = [...files('ndjson'), ...files('json')];
 
   it.each(['graph', 'model'])('shows traces that conform with the %s engine', async (engine) => {

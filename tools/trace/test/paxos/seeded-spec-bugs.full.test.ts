@@ -130,7 +130,6 @@ describe.each(Object.entries(seededBugs))('seeded bugs in %s', (module, list) =>
 
   it.each(list.map((item) => [item.mistake, item] as const))(
     '%s',
-    { timeout: 120_000 },
     async (_, { cfg, fails, first = false, may = extraInvariants }) => {
       const config = overrideConfig(module, cfg, may);
       const violations = first

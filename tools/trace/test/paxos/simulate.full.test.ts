@@ -52,7 +52,7 @@ function stableFields(text: string): unknown {
   return rest;
 }
 
-describe('synod simulate', { timeout: 120_000 }, () => {
+describe('synod simulate', () => {
   it('gives the same result with one thread and with two', async () => {
     // A second thread starts only for more than 50 seeds.
     const args = ['simulate', '--seeds', '1..60', '--model', 'MCPaxosTiny', '--coverage', '--json'];

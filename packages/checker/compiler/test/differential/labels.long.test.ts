@@ -74,7 +74,7 @@ async function compilerLabels(cfg: string): Promise<Readonly<Record<string, numb
 
 const direct = 'INIT Init\nNEXT Next\n';
 
-describe('the label of a step of an INSTANCE', { timeout: 60_000 }, () => {
+describe('the label of a step of an INSTANCE', () => {
   it.skipIf(tlc === undefined)('is the same as in TLC', async () => {
     const files = Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}.tla`, text]));
     const dump = ['-deadlock', '-dump', 'dot,actionlabels', 'graph'];

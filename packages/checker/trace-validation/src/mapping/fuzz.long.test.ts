@@ -91,7 +91,7 @@ const mapping = fc.record(
 const line = fc.oneof(value, fc.record({ a: value, x: value }, { requiredKeys: [] }));
 
 describe('an arbitrary mapping applied to an arbitrary log', () => {
-  it('yields a trace or a one-line error', { timeout: 60_000 }, async () => {
+  it('yields a trace or a one-line error', async () => {
     const seen = { traces: 0, mapping: 0, line: 0 };
     await fc.assert(
       fc.property(mapping, fc.array(line, { maxLength: 4 }), async (json, lines) => {

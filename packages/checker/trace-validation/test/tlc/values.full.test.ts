@@ -217,7 +217,7 @@ function expected(pattern: Pattern): readonly number[] {
 // This event never matches, so the trace diverges after the pattern, if it gets that far.
 const neverMatches = { state: { n: -1 } };
 
-describe.skipIf(tlc === undefined)('pattern matching in TLC', { timeout: 60_000 }, () => {
+describe.skipIf(tlc === undefined)('pattern matching in TLC', () => {
   it('agrees with the other engines for every type of value', async () => {
     const traces = await Promise.all(
       patterns.map((json) => traceOf({}, { state: { x: json } }, neverMatches)),

@@ -161,7 +161,6 @@ const partialOrderCases: typeof cases = [
 
 describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
   'validation of a user specification with TLC',
-  { timeout: 60_000 },
   () => {
     it('validates all cases in one run', async () => {
       const all = [...cases, ...partialOrderCases];

@@ -30,4 +30,4 @@ it('reports alarms in the status, log and metrics of every member, even after a 
   await a1.call('Alarm', { action: 'ACTIVATE', alarm: 'CORRUPT', memberID: 1 });
   await eventually(async () => expect(await active()).toEqual(['CORRUPT']));
   expect(logged).toEqual(['alarm-raised NOSPACE', 'alarm-cleared NOSPACE', 'alarm-raised CORRUPT']);
-}, 120_000);
+});

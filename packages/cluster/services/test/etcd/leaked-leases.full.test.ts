@@ -44,4 +44,4 @@ test('leaked leases fill the quota on both ports, and an operator can recover th
   await restarted.call('Put', { key: Buffer.from('k'), value: Buffer.from('v') });
   expect(await client.quota({ bytes: 32_768 })).not.toHaveProperty('sessionBytes');
   await restarted.call('LeaseGrant', { TTL: 60 });
-}, 240_000);
+});

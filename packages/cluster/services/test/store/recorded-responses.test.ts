@@ -86,7 +86,7 @@ function withoutDefaults(result: unknown): unknown {
   );
 }
 
-it('responds as etcd does', { timeout: 60_000 }, async () => {
+it('responds as etcd does', async () => {
   if (etcd !== undefined) await record(etcd);
   const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
   const steps = lines.map((line) => JSON.parse(line) as Step);

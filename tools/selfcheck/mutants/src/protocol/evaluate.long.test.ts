@@ -33,6 +33,6 @@ it.each<[string, SeededBug, RegExp]>([
     },
     /is invalid: .*missing is not defined/,
   ],
-])('reports %s as an error, not as a kill', { timeout: 60_000 }, async (_, bug, message) => {
+])('reports %s as an error, not as a kill', async (_, bug, message) => {
   await expect(evaluateBug({ bug, limits })).rejects.toThrow(message);
 });

@@ -21,7 +21,7 @@ async function evaluate(bug: SeededBug, seeds: number = limits.seeds): Promise<S
   return (await evaluateBug({ bug, limits: { ...limits, seeds } })).trial;
 }
 
-describe('seeded protocol bugs', { timeout: 120_000 }, () => {
+describe('seeded protocol bugs', () => {
   it.each([
     ['acceptor/promise-lower', /^(?:action|parameters)$/, /^event \d+, Phase1b\(n\d\): /],
     ['restart/promise-forgotten', /^(?:action|parameters)$/, /Phase1b\(n\d\)/],
@@ -140,7 +140,7 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
   );
 });
 
-describe('the unmodified protocol', { timeout: 120_000 }, () => {
+describe('the unmodified protocol', () => {
   it.each(scenarios)('passes all checks: $name', async (scenario) => {
     const { trial } = await evaluateBug({
       bug: { id: 'none', patches: [], scenario },
@@ -160,7 +160,7 @@ describe('the unmodified protocol', { timeout: 120_000 }, () => {
   });
 });
 
-describe('undetectable bugs', { timeout: 120_000 }, () => {
+describe('undetectable bugs', () => {
   it.each(undetectableBugs)('$id survives', async (bug) => {
     expect(isKilled(await evaluate(bug, 10))).toBe(false);
   });

@@ -43,7 +43,7 @@ test('a corrupt WAL byte is either reported or harmless', async () => {
   // A final line feed that became a zero is indistinguishable from a torn write.
   expect(result).toMatchObject({ kept: 1, wrong: 0, examples: [] });
   expect(result.tried).toBe(result.bytes * 255);
-}, 120_000);
+});
 
 test('reports a record that differs from the one written', () => {
   const entries = Array.from({ length: 9 }, (_, at) => entryAt(at));

@@ -18,7 +18,7 @@ describe('coverage of MCPaxosTiny by the recorded executions', () => {
 
   beforeAll(async () => {
     paxos = await openSubject('MCPaxosTiny');
-  }, 60_000);
+  });
 
   async function measureCoverage(name: string): Promise<TraceCoverage> {
     const { formals, operators } = paxos.sampled;

@@ -75,7 +75,7 @@ async function openError(path: string, options: OpenGraphOptions = {}): Promise<
 }
 
 describe('an export directory', () => {
-  it.each(models)('%s: round-trips through NDJSON and JSON', { timeout: 60_000 }, async (model) => {
+  it.each(models)('%s: round-trips through NDJSON and JSON', async (model) => {
     const exported = await openGraph(exportOf(model));
     const manifest = JSON.parse(readFileSync(join(exportOf(model), 'manifest.json'), 'utf8')) as {
       module: string;

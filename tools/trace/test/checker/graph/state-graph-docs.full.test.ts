@@ -42,7 +42,7 @@ describe('docs/reference/state-graph-format.md', () => {
   ]);
   const hasPython = spawnSync('python3', ['--version']).status === 0;
 
-  it.for(commands)('shows what `%s` prints', { timeout: 60_000 }, ([command = '', shown = ''], { skip }) => {
+  it.for(commands)('shows what `%s` prints', ([command = '', shown = ''], { skip }) => {
     skip(command.includes('python3') && !hasPython, 'needs Python');
     expect(output(command)).toBe(shown);
   });
@@ -80,7 +80,7 @@ describe('the schema', () => {
     expect(JSON.parse(readFileSync(schemaFile, 'utf8'))).toEqual(JSON.parse(schemaText()));
   });
 
-  it.each(files)('accepts %s', { timeout: 60_000 }, async (file) => {
+  it.each(files)('accepts %s', async (file) => {
     const exported = await openGraph(join(root, file));
     const [first = '', ...rest] = [...ndjsonText(exported)];
     expect(header.safeParse(JSON.parse(first)).error).toBeUndefined();
@@ -109,7 +109,7 @@ describe('Graphviz', () => {
     'packages/checker/tla/fixtures/Lab-tlchead.dot',
     'packages/checker/tla/fixtures/Val-tlc174.dump',
     'traces/tlc/MCPaxosOne',
-  ])('draws %s with one node per state and one edge per transition', { timeout: 60_000 }, async (file) => {
+  ])('draws %s with one node per state and one edge per transition', async (file) => {
     const exported: ExportedGraph = await openGraph(join(root, file));
     const graphviz = await Graphviz.load();
     const drawn = graphviz.layout([...dotText(exported)].join(''), 'dot_json', 'dot');

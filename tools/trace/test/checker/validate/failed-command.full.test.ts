@@ -26,4 +26,4 @@ test('a member that fails while a lease ends exits with code 2, and its trace st
   expect(await store.etcd('a1', 'kv/range', range)).not.toHaveProperty('kvs');
   await store.stop();
   expect(await store.synod('validate', '--together', 'traces')).toMatchObject({ code: 0 });
-}, 120_000);
+});

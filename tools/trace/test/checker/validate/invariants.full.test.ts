@@ -81,7 +81,7 @@ it('reports a mismatch after a gap (midRun) as inconclusive with TLC', slow, asy
   expect(reports.map(({ verdict }) => verdict)).toEqual(['could not tell', 'diverges']);
 });
 
-it('compares an empty JSON object with TLA+ values under --engine tlc', { timeout: 180_000 }, async () => {
+it('compares an empty JSON object with TLA+ values under --engine tlc', async () => {
   const files = emptyObjectCases.map(({ header, events }, i) =>
     writeTrace(`shelf${i}.ndjson`, [{ trace: 1, spec: 'Shelf', ...header }, ...events]),
   );

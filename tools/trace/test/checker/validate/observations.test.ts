@@ -26,7 +26,7 @@ async function run(command: string, lines: readonly object[]): Promise<string> {
   return result;
 }
 
-describe.each(['graph', 'spec', 'model'])('"step": false with --engine %s', { timeout: 60_000 }, (engine) => {
+describe.each(['graph', 'spec', 'model'])('"step": false with --engine %s', (engine) => {
   const command = `validate --shrink --engine ${engine}`;
 
   it('takes no step, unlike other events without an action', async () => {
