@@ -113,9 +113,10 @@ const earlyChanges: Readonly<Record<string, number>> = {
 it.each(['raft-traces.json', 'buffered-raft-traces.json'].flatMap(recorded<RaftSample>))(
   'the Raft and log traces of %s keep their verdicts',
   async (_, { files, results }) => {
+    const predatesRule = !('observed-raft/CommitsBeforeChange.ndjson' in files);
     const expected = Object.entries(results).map(([name, result]) => [
       name,
-      name in earlyChanges
+      predatesRule && name in earlyChanges
         ? { ...result, exitCode: 1, matched: earlyChanges[name], rule: 'CommitsBeforeChange' }
         : result,
     ]);
