@@ -45,15 +45,17 @@ describe.each(memberSamples)('the sample member data of %s', (_, sample) => {
     const { size, ...content } = sample.member;
     expect(member).toEqual({ ...content, size: expect.objectContaining(size) });
     // Only the latest state is compared, because release 4f5dd073 discarded the history when it restored a backup.
-    const { history: _history, compacted: _compacted, revision, ...latest } = sample.restored.size;
+    const { history: _history, compacted, revision, ...latest } = sample.restored.size;
     expect(restored).toEqual({
       ...sample.restored,
       revisions: expect.anything(),
       size: expect.objectContaining(latest),
     });
-    // The jump depends on the clock, and was a billion in the samples. Closing the sessions adds the same revisions.
-    expect(restored.size.compacted).toBeGreaterThan(revision);
-    expect(restored.size.revision - restored.size.compacted).toBe(revision - size.revision - 1e9);
+    // The jump depends on the clock, and was a billion before 2.0.0. Closing the sessions adds the same revisions.
+    const earlierJump = size.revision + 1e9;
+    const closings = revision - (revision < 2e9 ? earlierJump : compacted);
+    expect(restored.size.compacted).toBeGreaterThan(earlierJump + closings);
+    expect(restored.size.revision - restored.size.compacted).toBe(closings);
   });
 });
 
