@@ -203,10 +203,10 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
       const leasedKeys = (): number =>
         (follower.readStale({ type: 'range', key: Buffer.from('leased') }) as { readonly count: number })
           .count;
-      // Entries that were on their way have been applied by then.
+      // Wait until in-flight entries are applied.
       await delay(quietMs);
       const before = leasedKeys();
-      // A member counts a lease's time in ticks of 100 ms, so many short waits outlast it also when the process stalls.
+      // The TTL is counted in 100 ms ticks. A process pause delays them, so wait tick by tick instead of sleeping once.
       for (let tick = 0; tick < 12; tick += 1) await delay(100);
       verify(leasedKeys() === before, 'a lease expired on a member that received no log entry');
       cluster.partition(undefined);
