@@ -5,3 +5,4 @@
  */
 
 export { openRecorderWith } from './open-recorder.js';
+export { batchingRecorder } from './recorder.js';

@@ -4,7 +4,7 @@ import { namesOf } from '@synod/options';
 import { encodeLine } from '@synod/options/internal';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
-import { recorder, type SlowFlush } from './recorder.js';
+import { batchingRecorder, recorder, type SlowFlush } from './recorder.js';
 import { type ResumedTrace, traceResumer } from './resume-trace.js';
 import {
   createSink,
@@ -74,7 +74,8 @@ export function openRecorderWith(
   }
   const sink = open === undefined ? fileSink(path, { sync }) : createSink({ ...disk, open }, path, { sync });
   const optional = { ...(existing && { resume: existing }), ...(slow && { slow }) };
-  return { recorder: recorder({ process, header, sink, ...optional }), found: existing };
+  const create = open === undefined ? recorder : batchingRecorder;
+  return { recorder: create({ process, header, sink, ...optional }), found: existing };
 }
 
 function readExisting(

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { memorySink, noRecorder, type RecordedEvent, recorder, type Sink } from './index.js';
+import { batchingRecorder } from './recorder.js';
 
 const header = { trace: 1, spec: 'P' } as const;
 const lines = (text: string): unknown[] =>
@@ -15,15 +16,12 @@ const failing = (error: Error): Sink => ({
 });
 
 describe('a recorder', () => {
-  it('writes the header and the events at a flush, with sequence numbers and clocks and no other fields', () => {
+  it('writes the header and the events at once, with sequence numbers and clocks and no other fields', () => {
     const sink = memorySink();
     const a = recorder({ process: 'a', header: { ...header, order: 'total', meta: { seed: 1 } }, sink });
     a.record({ action: 'A', params: { n: 1 }, state: { x: undefined }, line: 7 } as RecordedEvent);
     a.receive({ b: 4, a: 0 });
     a.record({ derived: { d: true }, meta: 'm' });
-    expect(sink.text).toBe('');
-    a.flush();
-    a.flush();
     expect(lines(sink.text)).toEqual([
       { trace: 1, spec: 'P', order: 'clock', meta: { seed: 1, '#dropped': ['order'] } },
       {
@@ -54,12 +52,13 @@ describe('a recorder', () => {
     });
   });
 
-  it('writes no header without events, and flushes when it is closed', () => {
+  it('writes no header without events, and a batch only when it is closed', () => {
     const sink = memorySink();
     recorder({ process: 'a', header, sink }).close();
     expect(sink.text).toBe('');
-    const other = recorder({ process: 'a', header, sink });
+    const other = batchingRecorder({ process: 'a', header, sink });
     other.record({ action: 'A' });
+    expect(sink.text).toBe('');
     other.close();
     expect(lines(sink.text)).toHaveLength(2);
   });
@@ -97,13 +96,12 @@ describe('a recorder', () => {
     expect(lines(sink.text)[1]).toMatchObject({ seq: 0, clock: { a: 1 } });
   });
 
-  it('writes nothing after a failed write, and throws at every flush', () => {
+  it('writes nothing after a failed write, and throws at every record and flush', () => {
     const full = new Error('full');
     const a = recorder({ process: 'a', header, sink: failing(full) });
     a.flush();
-    a.record({ action: 'A' });
-    expect(() => a.flush()).toThrow(full);
-    a.record({ action: 'A' });
+    expect(() => a.record({ action: 'A' })).toThrow(full);
+    expect(() => a.record({ action: 'A' })).toThrow(full);
     expect(() => a.flush()).toThrow(full);
     expect(() => a.close()).not.toThrow();
   });

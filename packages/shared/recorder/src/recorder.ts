@@ -1,7 +1,7 @@
 import { namesOf } from '@synod/options';
 import { encodeNotedLine, isMap } from '@synod/options/internal';
 import { RecorderError, rejectUnknownOptions } from './errors.js';
-import { type Sink, unbuffered } from './sink.js';
+import type { Sink } from './sink.js';
 import { createProcessClock, type VectorClock } from './vector-clock.js';
 
 /** An event as the application provides it (docs/reference/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
@@ -41,11 +41,11 @@ export interface Recorder {
   /** Whether recording is enabled. Check it first if an event is expensive to build. */
   readonly on: boolean;
   /**
-   * Records an event, which happens after everything recorded or received so far. A file gets it at once, and another
-   * sink at the next `flush`. A value that the trace format cannot hold, such as `undefined`, is left out, and validation
-   * lists its path as not checked. So is any field that `RecordedEvent` does not declare.
+   * Records an event, which happens after everything recorded or received so far, and writes it to the sink. A value
+   * that the trace format cannot hold, such as `undefined`, is left out, and validation lists its path as not checked.
+   * So is any field that `RecordedEvent` does not declare.
    *
-   * @throws RecorderError if the event is empty or cannot be serialized as JSON, or the file cannot be written
+   * @throws RecorderError if the event is empty or cannot be serialized as JSON, or the write fails
    */
   record(event: RecordedEvent): void;
   /** The vector clock to attach to a message that is sent now. */
@@ -116,11 +116,26 @@ export interface RecorderOptions {
 const optionNames = namesOf<RecorderOptions>()('process header sink resume slow');
 
 /**
- * Records the trace of one process.
+ * Records the trace of one process. The sink gets each event at once, because a process can be killed at any time, and
+ * the shorter trace may pass.
+ */
+export function recorder(options: RecorderOptions): Recorder {
+  const batching = batchingRecorder(options);
+  return {
+    ...batching,
+    record(event) {
+      batching.record(event);
+      batching.flush();
+    },
+  };
+}
+
+/**
+ * Writes only at `flush` and `close`, for callers that flush before every message.
  *
  * The header is written together with the first events, because readers reject a trace without events.
  */
-export function recorder(options: RecorderOptions): Recorder {
+export function batchingRecorder(options: RecorderOptions): Recorder {
   const { process, header, sink, resume, slow } = options;
   rejectUnknownOptions(options, optionNames, 'recorder');
   const processClock = createProcessClock(process, resume?.clock);
@@ -152,14 +167,13 @@ export function recorder(options: RecorderOptions): Recorder {
   return {
     on: true,
     record(event) {
-      if (failure !== undefined) return unbuffered in sink ? flush() : undefined;
+      if (failure !== undefined) return;
       const fields = serializeFields(gap === 'pending' ? withGapMark(event) : event, notes);
       notes = undefined;
       if (gap === 'pending') gap = 'marked';
       processClock.tick();
       pendingLines += `${linePrefix}${seq},"clock":${JSON.stringify(processClock.now())},${fields}\n`;
       seq += 1;
-      if (unbuffered in sink) flush();
     },
     stamp: () => processClock.now(),
     receive(clock) {

@@ -24,9 +24,6 @@ export interface Sink {
   close(): void;
 }
 
-/** Marks a sink that gets each event at once. A process can be killed at any time, and the shorter trace may pass. */
-export const unbuffered: unique symbol = Symbol('unbuffered');
-
 /** An in-memory sink, for tests and simulators. */
 export interface MemorySink extends Sink {
   /** All lines that were written. */
@@ -81,14 +78,12 @@ export interface FileSinkOptions {
 }
 
 /**
- * Appends each event to a file as it is recorded. Writes are synchronous, because the trace must contain a step before
+ * Appends to a file. Writes are synchronous, because the trace must contain a step before
  * other processes observe it. The file is created at the first write.
  */
 export function fileSink(path: string, options: FileSinkOptions = {}): Sink {
   rejectUnknownOptions(options, { sync: true } satisfies Record<keyof FileSinkOptions, true>, 'fileSink');
-  return Object.assign(createSink(options.sync === true ? durableDisk : disk, path, options), {
-    [unbuffered]: true,
-  });
+  return createSink(options.sync === true ? durableDisk : disk, path, options);
 }
 
 /** Creates a sink on the given file operations. */

@@ -8,6 +8,7 @@ function run(ending: string, opening = 'open()') {
   const cwd = mkdtempSync(join(tmpdir(), 'recorder-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const program = `
+    import { appendFileSync } from 'node:fs';
     import { fileSink, openRecorder, recorder as create } from ${JSON.stringify(new URL('../dist/index.js', import.meta.url).href)};
     const options = { process: 'p', header: { trace: 1, spec: 'M' } };
     const open = () => openRecorder('p.ndjson', options).recorder;
@@ -22,7 +23,11 @@ function run(ending: string, opening = 'open()') {
   return { status, actions: lines.map((line) => JSON.parse(line).action) };
 }
 
-describe.each(['open()', "create({ ...options, sink: fileSink('p.ndjson') })"])('with %s', (opening) => {
+describe.each([
+  'open()',
+  "create({ ...options, sink: fileSink('p.ndjson') })",
+  "create({ ...options, sink: { write: (lines) => appendFileSync('p.ndjson', lines), close() {} } })",
+])('with %s', (opening) => {
   test.each([
     ['', 0],
     ['process.exit(3);', 3],

@@ -1,7 +1,8 @@
 import { joinTraces, orderEvents, readTrace } from '@synod/conformance/internal';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Recorder, recorder, resumeTrace, type Sink, type VectorClock } from '../src/index.js';
+import { type Recorder, resumeTrace, type Sink, type VectorClock } from '../src/index.js';
+import { batchingRecorder } from '../src/recorder.js';
 
 const header = { trace: 1, spec: 'P' } as const;
 const names = ['a1', 'constructor', 'p 0'];
@@ -53,7 +54,12 @@ function startProcess(name: string, text: string, before: Process['before']): Pr
   if (seq > 0) predecessors.add(last);
   return Object.assign(process, {
     predecessors,
-    recorder: recorder({ process: name, header, sink, resume: { header: resumedHeader, seq, clock } }),
+    recorder: batchingRecorder({
+      process: name,
+      header,
+      sink,
+      resume: { header: resumedHeader, seq, clock },
+    }),
   });
 }
 

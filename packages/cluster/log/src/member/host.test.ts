@@ -1,4 +1,5 @@
-import { memorySink, recorder } from '@synod/recorder';
+import { memorySink } from '@synod/recorder';
+import { batchingRecorder } from '@synod/recorder/internal';
 import type { LogEffect, LogInput, LogStep } from '@synod/replica';
 import { expect, test } from 'vitest';
 import { Host } from './host.js';
@@ -33,7 +34,9 @@ function setup(steps: readonly LogStep[]): {
         await new Promise<void>((resolve) => writes.push(resolve));
       },
     },
-    recorder: toMemberTrace(recorder({ process: 'a1', header: { trace: 1, spec: 'ReplicatedLog' }, sink })),
+    recorder: toMemberTrace(
+      batchingRecorder({ process: 'a1', header: { trace: 1, spec: 'ReplicatedLog' }, sink }),
+    ),
     perform: (effect) =>
       events.push(effect.type === 'send' ? `send ${(effect.message as { bal: number }).bal}` : ''),
     beforeSync: () => {},

@@ -1,4 +1,5 @@
-import { type RecordedEvent, recorder, resumeTrace } from '@synod/recorder';
+import { type RecordedEvent, resumeTrace } from '@synod/recorder';
+import { batchingRecorder } from '@synod/recorder/internal';
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 import { traceHeader } from '@synod/roles/internal';
 import type { Timers } from '../../src/node/options.js';
@@ -66,7 +67,12 @@ export function tracesOn(
         },
         close: () => {},
       };
-      return recorder({ process, header: { ...traceHeader(threeNodes) }, sink, ...(resume && { resume }) });
+      return batchingRecorder({
+        process,
+        header: { ...traceHeader(threeNodes) },
+        sink,
+        ...(resume && { resume }),
+      });
     },
   };
   return store;
