@@ -1,6 +1,7 @@
 import {
   closeSync,
   fdatasyncSync,
+  fstatSync,
   fsyncSync,
   openSync,
   readSync,
@@ -10,7 +11,7 @@ import {
   statSync,
   writeSync,
 } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { RecorderError, rejectUnknownOptions } from './errors.js';
 
 /** The destination of a trace's lines. */
@@ -67,6 +68,11 @@ const durableDisk: FileOperations = {
     syncDirectory(dirname(path));
     return file;
   },
+  sync(file) {
+    disk.sync(file);
+    // A second `openRecorder` replaces the file, and the lines would go to one that nobody can read.
+    if (fstatSync(file).nlink === 0) throw new Error('the file was deleted, or another recorder opened it');
+  },
 };
 
 export interface FileSinkOptions {
@@ -83,7 +89,10 @@ export interface FileSinkOptions {
  */
 export function fileSink(path: string, options: FileSinkOptions = {}): Sink {
   rejectUnknownOptions(options, { sync: true } satisfies Record<keyof FileSinkOptions, true>, 'fileSink');
-  return createSink(options.sync === true ? durableDisk : disk, path, options);
+  const files = options.sync === true ? durableDisk : disk;
+  // The working directory may change before the first write.
+  const absolute = resolve(path);
+  return createSink({ ...files, open: () => files.open(absolute) }, path, options);
 }
 
 /** Creates a sink on the given file operations. */

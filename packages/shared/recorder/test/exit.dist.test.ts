@@ -8,10 +8,10 @@ function run(ending: string, opening = 'open()') {
   const cwd = mkdtempSync(join(tmpdir(), 'recorder-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const program = `
-    import { appendFileSync } from 'node:fs';
+    import { appendFileSync, mkdirSync } from 'node:fs';
     import { fileSink, openRecorder, recorder as create } from ${JSON.stringify(new URL('../dist/index.js', import.meta.url).href)};
     const options = { process: 'p', header: { trace: 1, spec: 'M' } };
-    const open = () => openRecorder('p.ndjson', options).recorder;
+    const open = (sync) => openRecorder('p.ndjson', { ...options, sync }).recorder;
     const recorder = ${opening};
     recorder.record({ action: 'First' });
     recorder.flush();
@@ -55,4 +55,20 @@ test('every event throws once the file could not be written', () => {
         recorder.record({ action: code });
       }`;
   expect(run(ending).actions).toEqual(['First', 'Last', 'write-failed', 'write-failed']);
+});
+
+test('a resumed file gets its events after a change of directory', () => {
+  const ending = `
+    const resumed = open();
+    mkdirSync('data');
+    process.chdir('data');
+    resumed.record({ action: 'Late' });`;
+  expect(run(ending)).toEqual({ status: 0, actions: ['First', 'Last', 'Late'] });
+});
+
+test.each([
+  ['', 0, ['First', 'Last', 'Late']],
+  ['open(true);', 1, ['First', 'Last']],
+])('a synced recorder fails only if another has replaced its file: "%s"', (other, status, actions) => {
+  expect(run(`${other} recorder.record({ action: 'Late' });`, 'open(true)')).toEqual({ status, actions });
 });
