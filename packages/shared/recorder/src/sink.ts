@@ -70,7 +70,7 @@ const durableDisk: FileOperations = {
   },
   sync(file) {
     disk.sync(file);
-    // A second `openRecorder` replaces the file, and the lines would go to one that nobody can read.
+    // A second `openRecorder` replaces the file, and writes to the unlinked one are lost.
     if (fstatSync(file).nlink === 0) throw new Error('the file was deleted, or another recorder opened it');
   },
 };
